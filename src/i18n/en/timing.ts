@@ -96,7 +96,7 @@ export const TIMING_EN = {
   slowNode:
     "{finding} Check the link between {node} and NATS, the routes of its NATS server, and its CPU, before you lengthen the timeouts. The advice below holds only if {node} has to stay that slow.",
   "slowNode.leaders":
-    "Only the round trip to {node} is long: {time}, against at most {others} between the other nodes.",
+    "Only the round trip to {node} has been long: up to {time}, against at most {others} between the other nodes.",
   "slowNode.command":
     "Only the round trip to {node} is long: it answers this command in {time}, and the other nodes in at most {others}.",
   "measured.rtt": "the slowest round trips of the leader {node} in the last {span}",

@@ -92,7 +92,7 @@ export const TIMING_ZH: Readonly<Record<keyof typeof TIMING_EN, string>> = {
   measured: "在集群 {cluster} 上测得：",
   slowNode:
     "{finding}在加长超时之前，请先检查 {node} 与 NATS 之间的链路、它所连 NATS 服务器的路由，以及它的 CPU。只有 {node} 无法变快时，下面的建议才适用。",
-  "slowNode.leaders": "只有到 {node} 的往返很慢：需要 {time}，而其他节点之间最多 {others}。",
+  "slowNode.leaders": "这段时间里只有到 {node} 的往返很慢：最长 {time}，而其他节点之间最多 {others}。",
   "slowNode.command": "只有到 {node} 的往返很慢：它应答本命令需要 {time}，而其他节点最多 {others}。",
   "measured.rtt": "领导者 {node} 在最近 {span} 内最慢的一段往返",
   "measured.sync": "{node} 在最近 {span} 内最慢的一段同步",

@@ -44,13 +44,18 @@ export async function findSlowNode(
 function slowFollower(reports: ReadonlyMap<NodeId, NodeDelays>, worstMs: number): SlowNode | null {
   const trips = [...reports].flatMap(([leader, { rttMs, followers }]) =>
     // A node of the previous release does not say to which follower its round trip went.
-    (followers ?? (rttMs === null ? [] : [{ node: null, rttMs }])).map((trip) => ({ leader, ...trip })),
+    (followers ?? (rttMs === null ? [] : [{ node: null, rttMs, laggingRttMs: null }])).map((trip) => ({
+      leader,
+      ...trip,
+    })),
   );
-  for (const { leader, node, rttMs } of trips) {
+  for (const { leader, node, laggingRttMs: ms } of trips) {
+    // A much longer round trip that no other follower can be compared with may have another cause.
+    if (ms === null || isMuchLonger(worstMs, ms)) continue;
     const others = trips.filter((trip) => trip.leader !== node && trip.node !== node);
     if (node === null || !others.some((trip) => trip.leader === leader)) continue;
     const othersMs = Math.ceil(Math.max(...others.map((trip) => trip.rttMs)));
-    if (isMuchLonger(rttMs, othersMs)) return { node, measuredBy: "leaders", ms: Math.ceil(worstMs), othersMs };
+    if (isMuchLonger(ms, othersMs)) return { node, measuredBy: "leaders", ms: Math.ceil(ms), othersMs };
   }
   return null;
 }

@@ -8,7 +8,7 @@ type Times = Record<string, number>;
 /** `byLeader` has the round trips that each leader has measured, and `answerMs` those from the command. */
 function find(byLeader: Record<string, Times>, answerMs: Times = { n1: 1, n2: 1, n3: 1 }, isReleased = false) {
   const reports = Object.keys(answerMs).map((id) => {
-    const followers = Object.entries(byLeader[id] ?? {}).map(([node, rttMs]) => ({ node, rttMs }));
+    const followers = Object.entries(byLeader[id] ?? {}).map(([node, rttMs]) => ({ node, rttMs, laggingRttMs: rttMs }));
     const rttMs = followers.length === 0 ? null : Math.max(...followers.map((trip) => trip.rttMs));
     return [id, { rttMs, ...(!isReleased && { followers }) } as NodeDelays] as const;
   });
@@ -18,7 +18,17 @@ function find(byLeader: Record<string, Times>, answerMs: Times = { n1: 1, n2: 1,
 test("the only follower with a long round trip is named, also if it has been the leader", async () => {
   const slow = { node: "n3", measuredBy: "leaders", ms: 240, othersMs: 2 };
   expect(await find({ n1: { n2: 1.2, n3: 239.5 } })).toEqual(slow);
-  expect(await find({ n3: { n1: 240, n2: 240 }, n1: { n2: 2, n3: 230 } })).toEqual(slow);
+  expect(await find({ n3: { n1: 240, n2: 240 }, n1: { n2: 2, n3: 230 } })).toEqual({ ...slow, ms: 230 });
+});
+
+test.each([null, 3, 30])("a follower is not blamed for a time in which it alone answered (else: %s ms)", async (ms) => {
+  const followers = [
+    { node: "n2", rttMs: 2, laggingRttMs: 2 },
+    { node: "n3", rttMs: 255, laggingRttMs: ms },
+  ];
+  const reports = new Map(["n1", "n2", "n3"].map((id) => [id, { rttMs: null } as NodeDelays]));
+  reports.set("n1", { rttMs: 255, followers } as unknown as NodeDelays);
+  expect(await findSlowNode(reports, async () => 1)).toBeNull();
 });
 
 test.each([false, true])("a leader that alone answers slowly is named (previous release: %s)", async (isReleased) => {

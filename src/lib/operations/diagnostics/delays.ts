@@ -18,14 +18,17 @@ const MEDIAN_SAMPLES = 9;
 const ROUND_TRIP_GAP_MS = 90;
 const SYNC_GAP_MS = 10;
 
+/** All round trips to a follower, and those in which another follower answered first. */
+type RoundTrips<Samples> = { readonly all: Samples; readonly lagging: Samples };
+
 export class DelayMonitor {
   readonly #state: ServerState;
   readonly #startedMs: number;
-  readonly #byFollower = new Map<NodeId, HourlyMaximum>();
+  readonly #byFollower = new Map<NodeId, RoundTrips<HourlyMaximum>>();
   readonly #sync = new HourlyMaximum();
   readonly #lateness = new HourlyMaximum();
   readonly #syncs = new MovingMedian(SYNC_GAP_MS, this.#sync);
-  readonly #roundTrips = new WeakMap<Progress, MovingMedian>();
+  readonly #roundTrips = new WeakMap<Progress, RoundTrips<MovingMedian>>();
 
   constructor(state: ServerState, nowMs: number) {
     this.#state = state;
@@ -40,12 +43,10 @@ export class DelayMonitor {
     if (role.name !== "leader") return;
     for (const [id, progress] of role.progress) {
       if (progress.answeredRound === 0) continue;
-      let median = this.#roundTrips.get(progress);
-      if (median === undefined) {
-        median = new MovingMedian(ROUND_TRIP_GAP_MS, { note: (atMs, ms) => this.#noteRoundTrip(id, atMs, ms) });
-        this.#roundTrips.set(progress, median);
-      }
-      median.offer(progress.answeredMs, nowMs - progress.answeredMs);
+      const { all, lagging } = this.#mediansOf(id, progress);
+      const { answeredMs } = progress;
+      const ms = nowMs - answeredMs;
+      if (all.offer(answeredMs, ms) && isLagging(progress, role.progress.values())) lagging.offer(answeredMs, ms);
     }
   }
 
@@ -69,23 +70,41 @@ export class DelayMonitor {
     };
   }
 
-  #noteRoundTrip(follower: NodeId, nowMs: number, ms: number): void {
-    let maximum = this.#byFollower.get(follower);
-    if (maximum === undefined) {
-      // Members come and go, so each new one makes the monitor forget those without a recent sample.
-      for (const [id, earlier] of this.#byFollower) if (earlier.read(nowMs) === null) this.#byFollower.delete(id);
-      maximum = new HourlyMaximum();
-      this.#byFollower.set(follower, maximum);
+  #mediansOf(follower: NodeId, progress: Progress): RoundTrips<MovingMedian> {
+    let medians = this.#roundTrips.get(progress);
+    if (medians === undefined) {
+      const median = (kind: keyof RoundTrips<unknown>): MovingMedian =>
+        new MovingMedian(ROUND_TRIP_GAP_MS, {
+          note: (atMs, ms) => this.#maximaOf(follower, atMs)[kind].note(atMs, ms),
+        });
+      medians = { all: median("all"), lagging: median("lagging") };
+      this.#roundTrips.set(progress, medians);
     }
-    maximum.note(nowMs, ms);
+    return medians;
+  }
+
+  #maximaOf(follower: NodeId, nowMs: number): RoundTrips<HourlyMaximum> {
+    let maxima = this.#byFollower.get(follower);
+    if (maxima === undefined) {
+      // Members come and go, so each new one makes the monitor forget those without a recent sample.
+      for (const [id, { all }] of this.#byFollower) if (all.read(nowMs) === null) this.#byFollower.delete(id);
+      maxima = { all: new HourlyMaximum(), lagging: new HourlyMaximum() };
+      this.#byFollower.set(follower, maxima);
+    }
+    return maxima;
   }
 
   #followerDelays(nowMs: number): FollowerDelay[] {
-    return [...this.#byFollower].flatMap(([node, maximum]) => {
-      const rttMs = maximum.read(nowMs);
-      return rttMs === null ? [] : { node, rttMs };
+    return [...this.#byFollower].flatMap(([node, { all, lagging }]) => {
+      const rttMs = all.read(nowMs);
+      return rttMs === null ? [] : { node, rttMs, laggingRttMs: lagging.read(nowMs) };
     });
   }
+}
+
+function isLagging(follower: Progress, followers: Iterable<Progress>): boolean {
+  for (const other of followers) if (other !== follower && other.answeredRound >= follower.answeredRound) return true;
+  return false;
 }
 
 /** Passes the median of the latest samples on, once there are enough. */
@@ -100,13 +119,17 @@ class MovingMedian {
     this.#maximum = maximum;
   }
 
-  /** Ignores a sample that began before the last one had ended. Otherwise one pause would show in several samples. */
-  offer(beganMs: number, ms: number): void {
-    if (beganMs < this.#nextAtMs) return;
+  /**
+   * Ignores a sample that began before the last one had ended, and then returns false. Otherwise one pause would show
+   * in several samples.
+   */
+  offer(beganMs: number, ms: number): boolean {
+    if (beganMs < this.#nextAtMs) return false;
     this.#nextAtMs = beganMs + Math.max(this.#gapMs, Math.floor(ms));
-    if (this.#samples.push(ms) < MEDIAN_SAMPLES) return;
+    if (this.#samples.push(ms) < MEDIAN_SAMPLES) return true;
     this.#maximum.note(beganMs, this.#samples.toSorted((a, b) => a - b)[(MEDIAN_SAMPLES - 1) / 2] ?? 0);
     this.#samples.shift();
+    return true;
   }
 }
 

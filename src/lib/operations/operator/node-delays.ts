@@ -7,6 +7,11 @@ import { isName } from "../../wire/names.ts";
 export interface FollowerDelay {
   readonly node: NodeId;
   readonly rttMs: number;
+  /**
+   * The worst of those round trips in which another follower answered first, or null. Only these can show that the
+   * follower is slow: while it alone answers, the delay may as well be the leader's.
+   */
+  readonly laggingRttMs: number | null;
 }
 
 /** A delay is null if the node has too few samples of it. Only a leader samples round trips. */
@@ -32,7 +37,7 @@ const isDelays = shaped<NodeDelays>({
   }),
   coveredMs: isSpan,
   rttMs: orNull(isSpan),
-  followers: optional(listOf(shaped<FollowerDelay>({ node: isName, rttMs: isSpan }))),
+  followers: optional(listOf(shaped<FollowerDelay>({ node: isName, rttMs: isSpan, laggingRttMs: orNull(isSpan) }))),
   syncMs: orNull(isSpan),
   pauseMs: orNull(isSpan),
 });

@@ -156,8 +156,8 @@ test("graft timing --measure names the only node with a long round trip before i
   const setting = { electionTimeoutMinMs: 500, electionTimeoutMaxMs: 1000, heartbeatMs: 50, leaseMs: 250 };
   const idle = { setting, coveredMs: 40_000, rttMs: null, followers: [], syncMs: 5, pauseMs: 120 };
   const followers = [
-    { node: "n2", rttMs: 2 },
-    { node: "n3", rttMs: 240 },
+    { node: "n2", rttMs: 2, laggingRttMs: null },
+    { node: "n3", rttMs: 240, laggingRttMs: 240 },
   ];
   const voters = ["n1", "n2", "n3"];
   const nodes = voters.map((id) => ({ id, detail: { id, report: { voters } } }));
@@ -166,9 +166,9 @@ test("graft timing --measure names the only node with a long round trip before i
   const request = async (_verb, { id }) => encodeDelays(id === "n1" ? { ...idle, rttMs: 240, followers } : idle);
   vi.spyOn(channels, "openOperatorChannel").mockResolvedValue({ request, close: async () => undefined } as never);
   expect(await timing("--measure --election-timeout 2s")).toMatch(
-    /Only the round trip to n3 is long: 240 ms, against at most 2 ms .* link between n3 and NATS.*--election-timeout/s,
+    /Only the round trip to n3 has been long: up to 240 ms, against at most 2 ms.*between n3 and NATS.*--election-timeout/s,
   );
-  expect(await timing("--measure --election-timeout 2s --lang zh")).toMatch(/只有到 n3 的往返很慢：需要 240 ms.*2 ms/s);
+  expect(await timing("--measure --election-timeout 2s --lang zh")).toMatch(/只有到 n3 的往返很慢：最长 240 ms.*2 ms/s);
 });
 
 test.each([

@@ -42,3 +42,24 @@ test("the delay monitor reports a measured round trip and event-loop pause for a
     coveredMs: 3_600_000,
   });
 });
+
+test("a round trip counts against a follower only if another follower has answered first", () => {
+  const n2 = { answeredRound: 0 };
+  const n3 = { answeredRound: 0 };
+  const role = { name: "leader", progress: new Map(Object.entries({ n2, n3 })) };
+  const state = { role, timing: DEFAULT_TIMING, preferences: { leaseMs: 300 } };
+  const monitor = new DelayMonitor(state as unknown as ServerState, 0);
+  const answer = (follower: object, round: number, ms: number): void => {
+    Object.assign(follower, { answeredRound: round, answeredMs: 1000 * round });
+    monitor.poll(1000 * round + ms);
+  };
+  for (let round = 1; round <= 10; round += 1) {
+    answer(n2, round, 2);
+    answer(n3, round, 40);
+  }
+  for (let round = 11; round <= 20; round += 1) answer(n3, round, 250);
+  expect(monitor.read(60_000).followers).toEqual([
+    { node: "n2", rttMs: 2, laggingRttMs: null },
+    { node: "n3", rttMs: 250, laggingRttMs: 40 },
+  ]);
+});
