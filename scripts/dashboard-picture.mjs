@@ -19,7 +19,6 @@ async function stage(page) {
   await shown("#why", "was cut off");
   await page.locator("#toast:empty").waitFor({ state: "attached" });
   await click("Replay slowly");
-  // Until its own vote is on disk, a candidate has "0 of 5 votes", which looks like a bug.
   await page.locator("#ring:has([data-kind=voteResponse])", { hasText: /[12] of 5 votes/ }).waitFor();
   await click("Pause");
   await page.mouse.move(0, 0);

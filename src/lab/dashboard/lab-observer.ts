@@ -2,7 +2,7 @@
  * Feeds the dashboard from a cluster that runs in this process.
  *
  * The timeline shows the cluster's events, such as elections and faults. They arrive even while no page is open, so the
- * timeline has no gaps. The charts show the nodes' traces. Those are requested only while a page is open, and once
+ * timeline has no gaps. The charts show the nodes' traces. Those are requested only while a page is open, and
  * after the first election, so the charts have a gap for each time without a page.
  */
 
@@ -24,8 +24,10 @@ export interface ObserverEnvironment {
 
 /** The store is read in every third period. */
 const STORE_PERIODS = 3;
-/** The first election is collected after this time, when its first entry has been applied. */
+/** The first election is collected at this interval, until its leader has committed an entry. */
 const FIRST_ELECTION_MS = 200;
+/** A leader whose disk is stuck must not keep the nodes recording while no page is open. */
+const FIRST_COLLECTIONS_MAX = 25;
 /** A node that has not answered within this time is paused or hung. */
 const ANSWER_MS = 500;
 
@@ -62,7 +64,7 @@ export class LabObserver {
     const feed = this.#feed;
     switch (event.type) {
       case "leaderChange":
-        this.#cancelFirstCollection ??= this.#environment.timers.after(FIRST_ELECTION_MS, () => this.#collectOnce());
+        if (this.#cancelFirstCollection === null) this.#scheduleFirstCollection(FIRST_COLLECTIONS_MAX);
         return feed.leaderElected(event.node, event.term, atMs);
       case "stateChange":
         return event.from === "leader" ? feed.leaderLost(event.node, atMs) : undefined;
@@ -137,10 +139,17 @@ export class LabObserver {
     return gap === undefined ? Number.POSITIVE_INFINITY : nowMs - (gap.untilMs ?? nowMs);
   }
 
-  #collectOnce(): void {
-    if (this.#stopTicking !== null) return;
-    this.#request(null);
-    this.#stopTracing();
+  #scheduleFirstCollection(attempts: number): void {
+    const collect = () => void this.#collectFirstElection(attempts);
+    this.#cancelFirstCollection = this.#environment.timers.after(FIRST_ELECTION_MS, collect);
+  }
+
+  async #collectFirstElection(attempts: number): Promise<void> {
+    await this.collect();
+    if (this.#stopTicking !== null || this.#running === null) return;
+    const isWaiting = this.#feed.leaderships[0]?.firstCommit?.isDone === false;
+    if (isWaiting && attempts > 1) this.#scheduleFirstCollection(attempts - 1);
+    else this.#stopTracing();
   }
 
   #stopTracing(): void {

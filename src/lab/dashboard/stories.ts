@@ -15,6 +15,9 @@ type Story = (tools: StoryTools) => AsyncGenerator<Scene, void>;
 /** The keys that the stories write begin with this. */
 export const STORY_KEYS_PREFIX = "demo/";
 
+/** Returns whether a story only replays the past, so that it stays true whatever happens to the cluster. */
+export const isRecording = (name: StoryName): boolean => name === "election";
+
 /** One of these nodes can fail without stopping the cluster. */
 const NODES_MIN = 3;
 

@@ -11,7 +11,7 @@ import { pageTranslatorFor } from "../../i18n/page-messages.ts";
 import type { ClusterEvent } from "../cluster/events.ts";
 import { inBothLanguages } from "./feed.ts";
 import type { Scene, StoryMessage, StoryName } from "./protocol.ts";
-import { STORIES } from "./stories.ts";
+import { isRecording, STORIES } from "./stories.ts";
 import { type StoryDeps, StoryFailure, StoryTools } from "./story-tools.ts";
 
 interface Run {
@@ -57,9 +57,9 @@ export class StoryRunner {
     if (this.#run?.tools.isUnplanned(event)) this.interrupt();
   }
 
-  /** Stops the running story, because the cluster has been changed. */
+  /** Stops a story that acts on the cluster, because the cluster has been changed. */
   interrupt(): void {
-    if (this.#run !== null) this.#fail(new StoryFailure("story.failed.changed"));
+    if (this.#run !== null && !isRecording(this.#run.name)) this.#fail(new StoryFailure("story.failed.changed"));
   }
 
   async #advance(run: Run): Promise<void> {

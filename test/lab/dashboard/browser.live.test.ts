@@ -369,10 +369,12 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await count("#ring .node.down").toBe(1);
     });
 
-    test('the guided demo "First election" replays the cluster\'s first election', async () => {
+    test('the guided demo "First election" replays the cluster\'s first election, whatever the user changes meanwhile', async () => {
       const { node } = cluster.events.find(({ type }: { type: string }) => type === "leaderChange");
       await story("First election", async (step) => {
         if (step === 1) await shows("#ring .role").toMatch(/^(Starting\|)*Follower(\|Follower|\|Starting)*$/);
+        if (step === 2) await click("Keep writing");
+        if (step === 3) await click("Keep writing");
         if (step === 3) await shows(`#ring [data-node=${node}] .role`).toBe("Candidate");
         if (step !== 4) return;
         await shows("#ring .leader .id").toBe(node);

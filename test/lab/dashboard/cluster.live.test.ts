@@ -1,8 +1,10 @@
 /** The dashboard's server on a real cluster, without a browser. */
+import { setImmediate } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
 import { Feed } from "../../../src/lab/dashboard/feed.ts";
 import { LabObserver } from "../../../src/lab/dashboard/lab-observer.ts";
 import { LabSession } from "../../../src/lab/dashboard/lab-session.ts";
+import { noMeasurements } from "../../../src/lib/operations/diagnostics/trace/sampling.ts";
 import { DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
 import { Running } from "../../e2e/run-cluster.ts";
 import { STEADY, STEADY_FLAGS } from "../../support/live-cluster.ts";
@@ -82,6 +84,31 @@ test("the dashboard collects traces from the nodes only while a page is connecte
   expect([calls, timers.size]).toEqual([["trace"], 1]);
   observer.setWatched(false);
   expect([calls, timers.size]).toEqual([["trace", "stopTrace"], 0]);
+});
+
+test.each([
+  ["until the first commit", 4, 4],
+  ["for a limited time if the leader never commits", Number.POSITIVE_INFINITY, 25],
+])("without a page, the dashboard collects the first election %s", async (_, commitsAt, collections) => {
+  const { calls, timers, cluster, environment } = fakes();
+  cluster.node("n1").trace = async () => {
+    const count = calls.push("trace");
+    const record = (role: string, commit: number) => ({
+      atMs: 200 * count,
+      node: "n1",
+      view: { role, term: 1, last: 1, commit },
+    });
+    const records = [...(count === 1 ? [record("candidate", 0)] : []), record("leader", count < commitsAt ? 0 : 1)];
+    return { records, entries: [], measurements: noMeasurements(), store: null };
+  };
+  const observer = new LabObserver(new Feed(() => {}), environment);
+  observer.start(cluster, DEFAULT_TIMING);
+  observer.event({ type: "leaderChange", node: "n1", term: 1 } as never, 100);
+  for (const fire of timers) {
+    fire();
+    await setImmediate();
+  }
+  expect(calls).toEqual([...Array(collections).fill("trace"), "stopTrace"]);
 });
 
 test("a dashboard that takes no commands starts neither background writes nor a guided demo", async () => {

@@ -196,6 +196,14 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")("the page's f
     await texts("#why .chips li").toContain(`No writes for at least ${time}`);
   });
 
+  test("the time without writes includes the election, even if the election is reported after the first commit", async () => {
+    const evidence = { campaign: "timeoutNow", askedMs: 20, silenceMs: 0, stops: [], missedBy: [] };
+    const why = { previous: "n1", cause: "unknown", final: true, evidence };
+    const firstCommit = { atMs: 61_970, isDone: true };
+    await open(leadership(2, { outageFromMs: 61_980, fromMs: 62_000, firstCommit, why }));
+    await texts("#why .chips li").toContain("No writes for 20 ms");
+  });
+
   test("a candidate counts its own vote before that vote is on disk", async () => {
     const candidate = (node: string, votes: string[]) => ({
       atMs: 90_000,
@@ -292,6 +300,14 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")("the page's f
     await each("#charts canvas", marks).toEqual([2, 2, 0, 0]);
     const lastWrite = "mean 2.0, max 2.0 at 1:19";
     await texts("#charts figcaption span").toEqual(["0 at 1:28", lastWrite, "no data", "no data"]);
+  });
+
+  test("a chart's caption shows its whole title, with the unit, beside long values", async () => {
+    await open(sample(60_000, { commit: [328.2, 1328.2] }), sample(90_000));
+    await tab("Charts");
+    await texts("[data-chart=commit] figcaption span").toEqual(["mean 328.2, max 1328.2 at 1:00"]);
+    const fits = (part) => part.scrollWidth <= part.clientWidth;
+    await each("[data-chart=commit] :is(figcaption, figcaption > *)", fits).toEqual([true, true, true]);
   });
 
   const fiveLogs = () =>

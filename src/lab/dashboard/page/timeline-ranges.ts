@@ -19,8 +19,11 @@ export const bandsOf = ({ leaderships, gaps, latestMs }: Model): Band[] =>
     return ranges.map((range) => ({ term, leader, fromMs: range[0], untilMs: range[1] }));
   });
 
-/** Returns the time up to which a new leader is known to have committed nothing. */
-export const outageUntilMs = ({ fromMs, firstCommit }: Leadership): number => firstCommit?.atMs ?? fromMs;
+/**
+ * Returns the end of the time without writes before a new leader. Its start is counted back from the report of the
+ * election, so it must not end before that report, which a busy command may receive after the first commit.
+ */
+export const outageUntilMs = ({ fromMs, firstCommit }: Leadership): number => Math.max(fromMs, firstCommit?.atMs ?? 0);
 
 /** Returns the intervals in which no write could commit: until a new leader's first commit, or under a stuck leader. */
 export function outagesOf({ leaderships, samples, gaps, latestMs }: Model): TimeRange[] {
