@@ -189,10 +189,30 @@ function fitsScreen(): boolean {
   return hasRing && isUncovered && isInCard && isInside && isNarrow && texts.scrollHeight <= texts.clientHeight + 1;
 }
 
-/** Runs in the page. Returns the size on the screen of the smallest font in which the ring shows a node's term. */
-function smallestTermPx(): number {
-  const sizeOf = (term: SVGTextElement) => Number.parseFloat(getComputedStyle(term).fontSize) * term.getScreenCTM().a;
-  return Math.min(...[...document.querySelectorAll<SVGTextElement>("#ring .term")].map(sizeOf));
+/** Runs in the page. Returns the size on the screen of the smallest font among the matching texts of the ring. */
+function smallestFontPx(selector: string): number {
+  const sizeOf = (text: SVGTextElement) => Number.parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a;
+  return Math.min(...[...document.querySelectorAll<SVGTextElement>(selector)].map(sizeOf));
+}
+
+/** Runs in the page. Returns the nodes' labels that leave the ring, or lie under the client's box or the button. */
+function hiddenLabels(): string[] {
+  // The box of a text is larger than its letters.
+  const SLACK_PX = 4;
+  const boxOf = (element: Element) => element.getBoundingClientRect();
+  const ring = boxOf(document.querySelector("#ring"));
+  const covers = [...document.querySelectorAll("#client:not([visibility]) rect, #inspect:not([hidden])")].map(boxOf);
+  const isHidden = (label: DOMRect): boolean =>
+    Math.max(ring.top - label.top, label.bottom - ring.bottom, ring.left - label.left, label.right - ring.right) >
+      SLACK_PX ||
+    covers.some(
+      (cover) =>
+        Math.min(cover.right, label.right) - Math.max(cover.left, label.left) > SLACK_PX &&
+        Math.min(cover.bottom, label.bottom) - Math.max(cover.top, label.top) > SLACK_PX,
+    );
+  return [...document.querySelectorAll("#ring :is(.role, .detail):not(:empty)")]
+    .filter((label) => isHidden(boxOf(label)))
+    .map((label) => label.textContent);
 }
 
 /** Runs in the page. Returns the second line of each entry that reaches below the inside of its cell. */
@@ -261,7 +281,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
         ["in Chinese on a phone on its side", "zh", { ...SIDEWAYS, locale: "zh-CN" }, tapNext],
         ["in Chinese on a phone's whole screen", "zh", { ...WHOLE_SCREEN, locale: "zh-CN" }, tapNext],
       ])(
-        "shows each caption beside its picture, with legible terms and with Previous in one place, %s",
+        "shows each caption beside its picture, with legible labels and with Previous in one place, %s",
         async (_, language, device, next) => {
           const page = await open(LESSONS_FILE, `#${name}`, { ...device, ...STILL });
           const seen: string[] = [];
@@ -270,7 +290,9 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
             if (at > 0) await next(page);
             await shows(page, "#step-caption").toBe(text[language]);
             await expect.poll(() => page.evaluate(fitsScreen)).toBe(true);
-            await expect.poll(() => page.evaluate(smallestTermPx)).toBeGreaterThanOrEqual(9);
+            await expect.poll(() => page.evaluate(smallestFontPx, "#ring .term")).toBeGreaterThanOrEqual(9);
+            expect(await page.evaluate(smallestFontPx, ".node text, .flights text")).toBeGreaterThanOrEqual(8);
+            expect(await page.evaluate(hiddenLabels)).toEqual([]);
             seen.push(await page.evaluate(describePicture));
             const { x, y } = await page.locator("#previous").boundingBox();
             placesOfPrevious.add(`${Math.round(x)} ${Math.round(y)}`);
@@ -420,6 +442,18 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       expect(await page.locator("#previous").getAttribute("aria-disabled")).toBe("true");
     });
 
+    test("PageDown and PageUp scroll a list of messages that has the focus, and turn the step at its end", async () => {
+      const page = await open(LESSONS_FILE, "#split-vote/5", { ...PROJECTOR, ...STILL, locale: "en-US" });
+      await page.getByRole("button", { name: /^Messages/ }).click();
+      const list = page.locator("#inspector ul");
+      await list.press("PageDown");
+      await expect.poll(() => list.evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(100);
+      expect(new URL(page.url()).hash).toBe("#split-vote/5");
+      await expect
+        .poll(() => list.press("PageDown").then(() => new URL(page.url()).hash), { timeout: 60_000 })
+        .toBe("#split-vote/6");
+    });
+
     test("on a phone, a menu lists all lessons, and shows the current one as the reader moves forward and back", async () => {
       const page = await open(LESSONS_FILE, "", { ...PHONE, ...STILL, locale: "en-US" });
       const menu = page.getByRole("combobox", { name: "Lessons" });
@@ -523,6 +557,14 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
         file: join(folder, "out.html"),
       };
     }
+
+    test("a very long caption takes no room from the logs in the other steps", async () => {
+      const long = "A follower that hears nothing from its leader starts an election. ".repeat(10);
+      const { file } = simulate("long.scenario", `cluster of 5\n# Short.\nwrite x = 1\n# ${long}\nwait all applied`);
+      const page = await open(file, "", { ...LAPTOP, ...STILL, locale: "en-US" });
+      await shows(page, "#step-caption").toBe("Short.");
+      await expect.poll(() => page.evaluate(fitsScreen)).toBe(true);
+    });
 
     test("the arcs show what is left of the leader's lease and of each election timer", async () => {
       const cluster = "cluster of 3, election timeout 2s..2100ms, heartbeat 20ms, lease 1s";

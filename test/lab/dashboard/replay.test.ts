@@ -151,7 +151,10 @@ test.each([3, 4, 5])(
   "in the drawing of %i nodes, a message between the client and one node passes over no other node",
   (size) => {
     const ids = Array.from({ length: size }, (_, at) => `n${at + 1}`);
-    for (const layout of [0.8, 1.1, 1.6, 3.2].map((aspect) => layoutOf(ids, aspect)))
+    const spaces = [180, 600].flatMap((height) =>
+      [0.8, 1.1, 1.6, 2, 3.2].map((aspect) => ({ width: aspect * height, height })),
+    );
+    for (const layout of spaces.map((space) => layoutOf(ids, space)))
       for (const [id, place] of layout.places) {
         const via = bendOnWayTo(id, layout) ?? place;
         const way = Array.from({ length: 100 }, (_, at) => betweenVia(clientPlace(layout), via, place, at / 100, 0));

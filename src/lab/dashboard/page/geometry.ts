@@ -5,15 +5,21 @@ export interface Point {
   readonly y: number;
 }
 
-export interface Box extends Point {
+export interface Size {
   readonly width: number;
   readonly height: number;
 }
+
+export interface Box extends Point, Size {}
 
 export interface Layout {
   readonly places: ReadonlyMap<string, Point>;
   /** Nodes are drawn smaller when there are many. */
   readonly scale: number;
+  /** The labels are drawn larger in a space that is low and wide. */
+  readonly textScale: number;
+  /** The size on the screen of one unit. */
+  readonly unitPx: number;
   readonly viewBox: string;
   /** The upper left corner of the space, which reaches beyond the view box if it is wider than the stretched ring. */
   readonly corner: Point;
@@ -26,15 +32,34 @@ const RING_RADIUS = 190;
 const MARGIN = { x: 84, y: 108 };
 const STRETCH_MAX = 1.45;
 
-/** `aspect` is the width of the available space divided by its height. A wide space stretches the ring. */
-export function layoutOf(ids: readonly string[], aspect: number): Layout {
+/** If a unit has fewer pixels than this, a label would be under 10 px high. */
+const LEGIBLE_UNIT_PX = 0.53;
+const TEXT_SCALE_MAX = 1.6;
+/** More nodes than this leave no room between them for larger labels. */
+const ROOMY_NODES_MAX = 5;
+/** The upper and the lower margin grow by this much if the labels double in size. */
+const MARGIN_GROWTH = 30;
+
+/** Larger labels need a wider ring, so they grow only as far as the space is wider than the stretched ring. */
+function textScaleOf(halfHeight: number, { width, height }: Size): number {
+  const unitPx = height / (2 * halfHeight);
+  const room = width / unitPx / (2 * (RING_RADIUS * STRETCH_MAX + MARGIN.x));
+  return Math.max(1, Math.min(TEXT_SCALE_MAX, LEGIBLE_UNIT_PX / unitPx, room));
+}
+
+/** `size` is that of the available space, in pixels. A wide space stretches the ring. */
+export function layoutOf(ids: readonly string[], size: Size): Layout {
   const { length } = ids;
+  const aspect = size.width / size.height;
   const radius = length === 1 ? 0 : length <= 4 ? 0.85 * RING_RADIUS : RING_RADIUS;
   // A ring with an odd number of nodes reaches further up than down.
   const shift = length % 2 === 1 && length > 1 ? (radius * (1 - Math.cos(Math.PI / length))) / 2 : 0;
-  const halfHeight = Math.max(radius - shift, RING_RADIUS / 2) + MARGIN.y;
-  const stretch = Math.max(1, Math.min(STRETCH_MAX, (aspect * halfHeight - MARGIN.x) / RING_RADIUS));
-  const halfWidth = RING_RADIUS * stretch + MARGIN.x;
+  const plainHalfHeight = Math.max(radius - shift, RING_RADIUS / 2) + MARGIN.y;
+  const textScale = length > ROOMY_NODES_MAX ? 1 : textScaleOf(plainHalfHeight, size);
+  const halfHeight = plainHalfHeight + MARGIN_GROWTH * (textScale - 1);
+  const marginX = MARGIN.x * textScale;
+  const stretch = Math.max(1, Math.min(STRETCH_MAX * textScale, (aspect * halfHeight - marginX) / RING_RADIUS));
+  const halfWidth = RING_RADIUS * stretch + marginX;
   const places = ids.map((id, at): [string, Point] => {
     const angle = (2 * Math.PI * at) / length - (length === 2 ? Math.PI : Math.PI / 2);
     const x = stretch * radius * Math.cos(angle);
@@ -45,14 +70,12 @@ export function layoutOf(ids: readonly string[], aspect: number): Layout {
   return {
     places: new Map(places),
     scale: Math.min(1, 8 / length),
+    textScale,
+    unitPx: Math.min(size.height / (2 * halfHeight), size.width / (2 * halfWidth)),
     viewBox,
     corner: { x: -Math.max(halfWidth, aspect * halfHeight), y: -halfHeight },
   };
 }
-
-/** Returns how many pixels one unit of the layout takes in a space of this size. */
-export const unitPxOf = ({ corner }: Layout, { width, height }: Pick<Box, "width" | "height">): number =>
-  Math.min(height / (-2 * corner.y), width / (-2 * corner.x));
 
 export const distance = (from: Point, to: Point): number => Math.hypot(to.x - from.x, to.y - from.y);
 

@@ -93,11 +93,12 @@ export interface DrawnMessage {
  * Returns the offsets from a message at which its label may stand, the best first. That is the side away from the
  * sender, which the label would cover otherwise.
  */
-function labelOffsets({ width }: Box, isHeld: boolean, isGoingDown: boolean): Point[] {
+function labelOffsets({ width }: Box, isHeld: boolean, isGoingDown: boolean, textScale: number): Point[] {
+  const height = LABEL_HEIGHT * textScale;
   const gap = isHeld ? 23 : 16;
-  const below = { x: 0, y: gap + LABEL_HEIGHT };
+  const below = { x: 0, y: gap + height };
   const above = { x: 0, y: -gap };
-  const beside = [-1, 1].map((side) => ({ x: side * (gap + width / 2), y: LABEL_HEIGHT / 2 }));
+  const beside = [-1, 1].map((side) => ({ x: side * (gap + width / 2), y: height / 2 }));
   return isGoingDown ? [below, above, ...beside] : [above, below, ...beside];
 }
 
@@ -123,7 +124,7 @@ export function ringMessages(nodeTexts: () => readonly Box[]) {
     });
   }
 
-  function draw({ places, scale, viewBox }: Layout, messages: readonly DrawnMessage[]): void {
+  function draw({ places, scale, textScale, viewBox }: Layout, messages: readonly DrawnMessage[]): void {
     const messageScale = Math.max(scale, 0.5);
     children.update(
       messages.map((one) => [one.key, one] as const),
@@ -158,7 +159,7 @@ export function ringMessages(nodeTexts: () => readonly Box[]) {
         });
         if (label === "") return;
         drawn.box ??= drawn.text.getBBox();
-        const offsets = labelOffsets(drawn.box, isHeld, end.y > start.y);
+        const offsets = labelOffsets(drawn.box, isHeld, end.y > start.y, textScale);
         const offset = freeOffset(offsets, drawn.box, place, messageScale);
         set(drawn.text, offset ? { transform: translate(offset), visibility: null } : { visibility: "hidden" });
       },

@@ -10,6 +10,10 @@ import { t } from "./text.ts";
 /** An id of this many characters fits the disc at the normal font size. */
 const ID_LENGTH_FITTING = 5;
 const ID_LENGTH_MAX = 11;
+/** An id of this many characters fits the disc in the larger font of a small ring. */
+const ID_LENGTH_SHORT = 3;
+/** The distance between a node's role and its detail. */
+const LINE = 21;
 /** If a unit of a node has fewer pixels than this, "term 3" would be under 10 px high. It becomes a larger "t3". */
 const COMPACT_BELOW_PX = 0.625;
 /** A higher term does not fit the disc in the larger font. */
@@ -65,6 +69,7 @@ function termLabel(term: number, isCompact: boolean): Child[] {
 
 function createNode(id: string) {
   const shownId = id.length > ID_LENGTH_MAX ? `…${id.slice(1 - ID_LENGTH_MAX)}` : id;
+  const idClass = id.length > ID_LENGTH_FITTING ? "id long" : id.length > ID_LENGTH_SHORT ? "id" : "id short";
   const term = svg("text", { class: "term", y: 24 });
   const role = svg("text", { class: "role" });
   const detail = svg("text");
@@ -76,7 +81,7 @@ function createNode(id: string) {
     svg("circle", { class: "disc", r: NODE_RADIUS }),
     svg("path", { class: "crown", d: "M-10-20l-2-11 7 5 5-8 5 8 7-5-2 11z" }),
     svg("path", { class: "cross", d: "M-5-31l10 10m0-10l-10 10" }),
-    svg("text", { class: id.length > ID_LENGTH_FITTING ? "id long" : "id", y: 6 }, shownId),
+    svg("text", { class: idClass, y: 6 }, shownId),
     // The spaces separate the parts of the accessible name.
     ...[term, role, detail].flatMap((text) => [" ", text]),
   );
@@ -87,8 +92,6 @@ interface NodeOptions {
   /** The node that the current message or event concerns. */
   readonly active: string | null;
   readonly isAttached: boolean;
-  /** The size on the screen of one unit of the ring. */
-  readonly unitPx: number;
 }
 
 export function ringNodes() {
@@ -97,7 +100,9 @@ export function ringNodes() {
   let measurers: (() => Box)[] = [];
   let boxes: readonly Box[] | null = null;
 
-  function show(moment: Moment, { places, scale }: Layout, { active, isAttached, unitPx }: NodeOptions): void {
+  function show(moment: Moment, layout: Layout, { active, isAttached }: NodeOptions): void {
+    const { places, scale, textScale, unitPx } = layout;
+    const line = LINE * textScale;
     measurers = [];
     boxes = null;
     children.update(
@@ -116,8 +121,8 @@ export function ringNodes() {
         });
         const isAbove = place.y < 0;
         rebuild(drawn.term, [view?.term, isCompact], () => (view === null ? [] : termLabel(view.term, isCompact)));
-        setText(set(drawn.role, { y: isAbove ? (detail === "" ? -64 : -85) : 77 }), role);
-        setText(set(drawn.detail, { class: "detail", y: isAbove ? -64 : 98 }), detail);
+        setText(set(drawn.role, { y: isAbove ? (detail === "" ? -64 : -64 - line) : 77 }), role);
+        setText(set(drawn.detail, { class: "detail", y: isAbove ? -64 : 77 + line }), detail);
         for (const text of drawn.element.querySelectorAll("text"))
           if (text.textContent !== "") measurers.push(() => placedBox(text.getBBox(), place, scale));
       },

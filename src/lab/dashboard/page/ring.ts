@@ -1,7 +1,7 @@
 /** The main view: the nodes on a ring, with their links and messages, a caption and a legend. */
 import type { Context, View } from "./context.ts";
 import { html, label, named, set, setText, svg } from "./dom.ts";
-import { layoutOf, unitPxOf } from "./geometry.ts";
+import { layoutOf } from "./geometry.ts";
 import { menuView } from "./menu.ts";
 import type { Moment } from "./model.ts";
 import { ringArcs } from "./ring-arcs.ts";
@@ -56,7 +56,7 @@ export function ringView(context: Context): View & { animate(moment: Moment, isS
   const stage = html("div", { id: "ring" }, drawing, motion, badge);
   let shown: Moment | null = null;
   let size = { width: 600, height: 600 };
-  let layout = layoutOf([], 1);
+  let layout = layoutOf([], size);
   new ResizeObserver(([entry]) => {
     if (entry?.contentRect.height) size = entry.contentRect;
   }).observe(stage);
@@ -78,17 +78,14 @@ export function ringView(context: Context): View & { animate(moment: Moment, isS
       const { isLive, atMs } = moment;
       layout = layoutOf(
         moment.nodes.map(({ id }) => id),
-        size.width / size.height,
+        size,
       );
       for (const layer of [drawing, motion]) set(layer, { viewBox: layout.viewBox });
+      stage.style.setProperty("--text-scale", String(layout.textScale));
       const takesCommands = model.about?.takesCommands === true;
       const isRecorded = isLive || model.isRecordedAt(atMs);
       links.show(moment, layout, takesCommands);
-      nodes.show(moment, layout, {
-        active: player.step?.node ?? null,
-        isAttached: model.about?.isAttached === true,
-        unitPx: unitPxOf(layout, size),
-      });
+      nodes.show(moment, layout, { active: player.step?.node ?? null, isAttached: model.about?.isAttached === true });
       menu.show(moment);
       set(stage, { class: isRecorded ? null : "unknown" });
       // Steps of two nodes can be microseconds apart, which the tooltip shows.

@@ -14,12 +14,13 @@ const MARGIN = 4;
 /** A way that comes closer than this to a node's centre seems to touch that node. */
 const CLEARANCE = ARC_RADIUS + 40;
 
-const widthIn = ({ corner }: Layout): number => Math.min(WIDTH_MAX, RIGHT_X - corner.x - MARGIN);
+/** Returns the width of the box before it is scaled with its text. */
+const widthIn = ({ corner, textScale }: Layout): number => Math.min(WIDTH_MAX, RIGHT_X - corner.x / textScale - MARGIN);
 
 /** Returns the centre of the client's box. */
 export const clientPlace = (layout: Layout): Point => ({
-  x: RIGHT_X - widthIn(layout) / 2,
-  y: layout.corner.y + MARGIN + LINE,
+  x: (RIGHT_X - widthIn(layout) / 2) * layout.textScale,
+  y: layout.corner.y + MARGIN + LINE * layout.textScale,
 });
 
 /**
@@ -76,7 +77,8 @@ export function clientBox() {
 
   function show(requests: readonly SentRequest[], atMs: number, layout: Layout): void {
     const lines = requests.slice(-REQUESTS_SHOWN).map((request) => lineOf(request, atMs));
-    set(element, { transform: translate(clientPlace(layout)), visibility: lines.length === 0 ? "hidden" : null });
+    const transform = `${translate(clientPlace(layout))} scale(${layout.textScale})`;
+    set(element, { transform, visibility: lines.length === 0 ? "hidden" : null });
     const width = widthIn(layout);
     rebuild(element, [lines, width], () => [
       svg("rect", { x: -width / 2, y: -LINE, width, height: (lines.length + 1.5) * LINE, rx: 10 }),

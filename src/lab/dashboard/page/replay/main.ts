@@ -93,7 +93,15 @@ const KEYS: Readonly<Record<string, () => void>> = {
   End: () => stepper.goTo(Number.POSITIVE_INFINITY),
 };
 
+/** Returns whether the key scrolls the element that has the focus, such as a long list of messages. */
+function scrollsFocused({ key, target }: KeyboardEvent): boolean {
+  if (!(target instanceof HTMLElement) || getComputedStyle(target).overflowY !== "auto") return false;
+  const { scrollTop, clientHeight, scrollHeight } = target;
+  return key === "PageUp" ? scrollTop >= 1 : key === "PageDown" && scrollHeight - clientHeight - scrollTop > 1;
+}
+
 addEventListener("keydown", (event) => {
+  if (scrollsFocused(event)) return;
   const act = KEYS[event.key];
   if (act === undefined || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
   event.preventDefault();

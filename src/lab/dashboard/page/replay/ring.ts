@@ -1,7 +1,7 @@
 /** The ring of a replay: the dashboard's nodes, links and messages, with the client and the messages that are held. */
 import { CLIENT_END, type TransitMessage } from "../../replay/format.ts";
 import { html, named, rebuild, set, svg } from "../dom.ts";
-import { layoutOf, unitPxOf } from "../geometry.ts";
+import { layoutOf } from "../geometry.ts";
 import { ringArcs } from "../ring-arcs.ts";
 import { arcSample, legendItem } from "../ring-legend.ts";
 import { ringLinks } from "../ring-links.ts";
@@ -136,11 +136,11 @@ export function replayRingView(stepper: Stepper, inspector: Inspector): ReplayVi
       shown = placed;
       rebuild(legend, run.replay.name, () => legendOf(run));
       const ids = moment.nodes.map(({ id }) => id);
-      const size = { width: stage.clientWidth, height: stage.clientHeight || 1 };
-      const layout = layoutOf(ids, size.width / size.height);
+      const layout = layoutOf(ids, { width: stage.clientWidth || 1, height: stage.clientHeight || 1 });
       for (const layer of [drawing, motion]) set(layer, { viewBox: layout.viewBox });
+      stage.style.setProperty("--text-scale", String(layout.textScale));
       links.show(moment, layout, false);
-      nodes.show(moment, layout, { active: null, isAttached: false, unitPx: unitPxOf(layout, size) });
+      nodes.show(moment, layout, { active: null, isAttached: false });
       client.show(run.requestsUpTo(moment.atMs), moment.atMs, layout);
       arcs.animate(moment, layout, true);
       const places = new Map([...layout.places, [CLIENT_END, clientPlace(layout)]]);
