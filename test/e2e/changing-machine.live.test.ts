@@ -113,6 +113,7 @@ test("a leader that has diverged at level 3 does not impose its state at the rai
   const shop = (await connect()).machine();
   await eventually(() => shop.commands.order(5));
   await eventually(async () => expect(await shop.queries.all()).toMatchObject({ orders: [-5] }));
+  await expectStatus(/differs/);
   const causes: string[] = [];
   for (const node of [a, b]) node.on("why", ({ why }) => causes.push(why.cause));
 
@@ -121,6 +122,7 @@ test("a leader that has diverged at level 3 does not impose its state at the rai
   await eventually(() => expect(a.isLeader()).toBe(true));
   expect(await shop.queries.all()).toMatchObject({ orders: [5] });
   expect(causes).toContain("diverged");
+  await expectStatus(/healthy/);
 });
 
 test("a state machine without commands starts", async () => {

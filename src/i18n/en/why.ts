@@ -21,7 +21,7 @@ export const WHY_EN = {
   "why.cause.diskFull": "the disk of {node} was full",
   "why.cause.transferByRequest": "{node} transferred leadership on request",
   "why.cause.priority": "{node} transferred leadership to a node of higher priority",
-  "why.cause.diverged": "{node} transferred leadership, because its state machine differed from that of most voters",
+  "why.cause.diverged": "{node} transferred leadership, because its state machine differed from that of other voters",
   "why.cause.shutdown": "{node} was shut down",
   "why.cause.removed": "{node} was removed from the cluster",
   "why.cause.gone": "the connection of {node} ended: it died or was cut off, and has not reported which",

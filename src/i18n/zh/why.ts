@@ -23,7 +23,7 @@ export const WHY_ZH: Readonly<Record<keyof typeof WHY_EN, string>> = {
   "why.cause.diskFull": "{node} 的磁盘已满",
   "why.cause.transferByRequest": "{node} 应要求移交领导权",
   "why.cause.priority": "{node} 把领导权移交给优先级更高的节点",
-  "why.cause.diverged": "{node} 的状态机与大多数投票成员不一致，因此移交了领导权",
+  "why.cause.diverged": "{node} 的状态机与其他投票成员不一致，因此移交了领导权",
   "why.cause.shutdown": "{node} 正常关闭",
   "why.cause.removed": "{node} 已移出集群",
   "why.cause.gone": "{node} 的连接已断，是崩溃还是断网尚不清楚",

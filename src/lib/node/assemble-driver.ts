@@ -121,6 +121,7 @@ export function assembleDriver(
     stateMachine: node.machine,
     commandNames: node.own?.commandNames,
     announcedByAll: environment.announcedByAll,
+    hasRunWithoutMachine: node.options.hasAlwaysHadMachine === false,
     coordinator: (host) => {
       coordinator = new StoreCoordinator({
         host,

@@ -145,7 +145,7 @@ export interface NodeOptions {
   readonly memoryLimitBytes?: number | undefined;
   /** Default: the built-in key-value store. */
   readonly createStateMachine?: StateMachineFactory;
-  /** Whether the folder is known never to have been used without the state machine. Default: false. */
+  /** Whether the folder has never been used without the state machine. Absent if that is not known. */
   readonly hasAlwaysHadMachine?: boolean;
   /** A whole number from 0. Leadership moves to the caught-up voter with the highest priority. */
   readonly priority: number;

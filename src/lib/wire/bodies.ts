@@ -73,6 +73,7 @@ export function putBody(wire: WireEnvelope, body: Body): void {
         memoryPercent: checkedCount(body.status?.memoryPercent ?? 0, "memoryPercent"),
         syncMs: checkedCount(body.status?.syncMs ?? 0, "syncMs"),
         stateDigest: body.status?.stateDigest ?? "",
+        ranWithoutMachine: body.status?.hasRunWithoutMachine === true,
       };
       return;
     case "timeoutNow":
@@ -218,6 +219,7 @@ function heartbeatAck(fields: Fields<"heartbeatAck">): HeartbeatAck {
     ...(commands !== "" && { commands }),
     ...(memoryPercent > 0 && { memoryPercent }),
     ...(stateDigest !== "" && { stateDigest }),
+    ...(fields.ranWithoutMachine && { hasRunWithoutMachine: true as const }),
   };
   return { ...ack, status };
 }

@@ -153,10 +153,10 @@ test("a heartbeat acknowledgement carries the follower's memory use in protobuf 
   expect(codec.decode(fromHex(hex))).toEqual({ ok: true, frame });
 });
 
-test("a heartbeat acknowledgement carries the digest of a typed state in protobuf field 12", () => {
+test("a heartbeat acknowledgement carries the digest of a typed state in protobuf fields 12 and 13", () => {
   const ack = { type: "heartbeatAck", round: 1, verifiedIndex: 0, matchIndex: 0, priority: 0 } as const;
-  const frame = frameOf({ ...ack, status: { ...status, stateDigest: "none" } }, "n2");
-  const hex = `${"00".repeat(32)}${HEAD}${TO_N2}${TERM_300}b2011008012802302c380b400162046e6f6e65`;
+  const frame = frameOf({ ...ack, status: { ...status, stateDigest: "none", hasRunWithoutMachine: true } }, "n2");
+  const hex = `${"00".repeat(32)}${HEAD}${TO_N2}${TERM_300}b2011208012802302c380b400162046e6f6e656801`;
   expect(toHex(codec.encode(frame))).toBe(hex);
   expect(codec.decode(fromHex(hex))).toEqual({ ok: true, frame });
 });

@@ -58,6 +58,8 @@ export interface DriverDeps {
   readonly commandNames?: CommandNames | undefined;
   /** Returns an announcement of commands that every member has made outside the protocol. See `CommandGate`. */
   readonly announcedByAll?: (() => string) | undefined;
+  /** Whether a node without the typed state machine has used this data folder. See `StateComparison`. */
+  readonly hasRunWithoutMachine?: boolean;
   /** The number of entries between two snapshots. Large entries trigger a snapshot sooner. */
   readonly snapshotEvery: number;
   /** The maximum size of a snapshot chunk on the wire. The default is SNAPSHOT_CHUNK_BYTES. */

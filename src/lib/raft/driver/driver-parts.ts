@@ -36,7 +36,7 @@ const damagedSnapshot = ({ values }: GraftError): string =>
 
 const LEADERSHIP_NOT_TAKEN = "the disk is full, and the node that was offered leadership did not take over";
 
-const STATE_HOLDER_NOT_LEADING = "the node that has the state of most voters did not take over leadership";
+const STATE_HOLDER_NOT_LEADING = "a node that has the prevailing state did not take over leadership";
 
 /** The calls that the parts make to the driver. */
 export interface DriverHooks {
@@ -157,12 +157,21 @@ function createTypedParts(
   host: StateMachineHost,
   names: CommandNames,
 ): TypedParts {
-  const { state, clock, log } = deps;
+  const { state, clock, log, hasRunWithoutMachine = false } = deps;
   const offerLeadership = (to: NodeId): void => {
     hooks.transferLeadership(to, "diverged").catch((err: unknown) => log.info({ err, to }, STATE_HOLDER_NOT_LEADING));
   };
   const { requestDrain } = hooks;
-  const comparison = new StateComparison({ state, clock, log, names, host, requestDrain, offerLeadership });
+  const comparison = new StateComparison({
+    state,
+    clock,
+    log,
+    names,
+    host,
+    hasRunWithoutMachine,
+    requestDrain,
+    offerLeadership,
+  });
   return { names, gate: new CommandGate(state, names, deps.announcedByAll), comparison };
 }
 

@@ -28,8 +28,11 @@ export class LeadershipOffers {
     this.#offer = offer;
   }
 
-  /** Called periodically while the reason lasts. Makes an offer if one is due. */
-  poll(nowMs: number, isSuitable = (_voter: NodeId): boolean => true): void {
+  /**
+   * Called periodically while the reason lasts. Makes an offer if one is due. A leader that goes on appending must name
+   * the `candidates`, because no voter ever has its whole log.
+   */
+  poll(nowMs: number, candidates?: readonly NodeId[]): void {
     const { role, timing } = this.#state;
     if (role.name !== "leader") {
       this.#dueMs = null;
@@ -37,7 +40,7 @@ export class LeadershipOffers {
     }
     this.#dueMs ??= nowMs + timing.electionTimeoutMaxMs;
     if (nowMs < this.#dueMs) return;
-    const successors = caughtUpVoters(this.#state, role, nowMs).filter(isSuitable);
+    const successors = candidates ?? caughtUpVoters(this.#state, role, nowMs);
     const successor = successors[this.#made % successors.length];
     if (successor === undefined) return;
     const timeoutMs = timing.electionTimeoutMaxMs;

@@ -88,10 +88,8 @@ export class OutcomeChain {
     return partCount === 0 || this.#unfinishedOf(id)?.parts.length === partCount;
   }
 
-  /**
-   * Applies an outcome that fits, and returns a copy of its result. `commandsEndIndex` counts only for the first one.
-   */
-  apply(bytes: Uint8Array, commandsEndIndex: Index): Uint8Array {
+  /** Applies an outcome that fits, and returns a copy of its result. */
+  apply(bytes: Uint8Array, index: Index): Uint8Array {
     const { id, stateBytes, result, change } = decodeOutcome(bytes);
     const unfinished = this.#unfinishedOf(id);
     const before = this.state;
@@ -100,8 +98,9 @@ export class OutcomeChain {
     } else {
       const reader = unfinished?.reader ?? new SnapshotReader();
       reader.add(change);
-      this.state = reader.finish().state;
-      this.#commandsEndIndex = commandsEndIndex;
+      const { state, inUse } = reader.finish();
+      this.state = state;
+      this.#commandsEndIndex = inUse.length > 0 ? index : 0;
     }
     if (this.state !== before) this.#stateId = id;
     this.#head = id;

@@ -96,10 +96,13 @@ function encodedDelta(delta: unknown): Uint8Array | null {
   }
 }
 
-/** Returns the first outcome of a chain, which holds the whole state. It has no limit, and is encoded as it is read. */
-export function firstOutcome(state: Json, id: OutcomeId): OutcomeEntries {
+/**
+ * Returns the first outcome of a chain, which holds the whole state. It has no limit, and is encoded as it is read. The
+ * names `inUse` tell a member that commands came before it, even if that member has missed them.
+ */
+export function firstOutcome(state: Json, inUse: readonly string[], id: OutcomeId): OutcomeEntries {
   const result = encodeMachineResult({ ok: true });
-  return inParts(id, writeSnapshot({ state, inUse: [], chain: null }), (partCount) =>
+  return inParts(id, writeSnapshot({ state, inUse, chain: null }), (partCount) =>
     encodeOutcome({ id, base: NO_OUTCOME, stateBytes: jsonBytesOf(state), partCount, result, change: NOTHING }),
   );
 }

@@ -146,7 +146,7 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
   }
 
   firstOutcome(term: Term): OutcomeEntries {
-    return firstOutcome(this.state, this.#nextId(term));
+    return firstOutcome(this.state, [...this.#inUse], this.#nextId(term));
   }
 
   applyPart(part: Uint8Array): void {
@@ -158,7 +158,7 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
   }
 
   applyOutcome(outcome: Uint8Array, index: Index): Uint8Array {
-    const result = this.#chain.apply(outcome, this.hasCommands ? index : 0);
+    const result = this.#chain.apply(outcome, index);
     if (this.hasCommands) this.#setInUse([]);
     this.#digest = null;
     return result;

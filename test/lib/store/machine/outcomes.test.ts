@@ -274,11 +274,12 @@ describe("a large outcome", () => {
     expect(Buffer.concat([...follower.snapshot()]).length).toBeLessThan(300);
   });
 
-  test("may be the first one, and then replaces the state that logged commands have left", async () => {
+  test("may be the first one, and then gives a member the state of commands that it has missed", async () => {
     const definition = (text: string) => defineMachine({ initial: () => ({ text }), commands: { touch() {} } });
-    const { parts, last } = entriesOf(new TypedMachine(definition("x".repeat(400_000))).firstOutcome(1));
+    const leader = new TypedMachine(definition("x".repeat(400_000)));
+    leader.apply(encodeCall("command", "touch", undefined));
+    const { parts, last } = entriesOf(leader.firstOutcome(1));
     const follower = new TypedMachine(definition("other"));
-    follower.apply(encodeCall("command", "touch", undefined));
     for (const part of parts) {
       follower.applyPart(part);
       await follower.restore(follower.snapshot());

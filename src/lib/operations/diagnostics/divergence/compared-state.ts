@@ -15,6 +15,8 @@ export interface ComparedState {
   readonly isWrittenInChunks: boolean;
   /** Whether `capture` would first have to finish long work. That digest is left out. */
   isBusy?(): boolean;
+  /** The index of the entry that has replaced what typed commands had left on each member, or 0. */
+  replacedAt?(): Index;
   /** Captures the state now. It leaves out a part whose snapshots may differ for equal states. */
   capture(): readonly (readonly [StatePart, SnapshotStream])[];
   /** Estimates the size of what `capture` returns. */
@@ -44,6 +46,7 @@ export function comparedState(
   return {
     isWrittenInChunks: isTypedMachine,
     isBusy,
+    replacedAt: () => own.commandNames?.commandsEndIndex ?? 0,
     capture: () =>
       isShared() ? [captureStore(), ["machine", new CheckedStateMachine(own).snapshot()]] : [captureStore()],
     bytes: () => Math.max(store.footprint().bytes, snapshots.latest?.bytes ?? 0),

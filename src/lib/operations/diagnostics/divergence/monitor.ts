@@ -170,6 +170,7 @@ export class DivergenceMonitor implements ApplyObserver {
   /** Tells the other members at once of a new finding. */
   #compare(comparison: PeerComparison): void {
     const before = comparison.difference?.index;
+    comparison.ignoreUpTo(this.#deps.state.replacedAt?.() ?? 0);
     const narrowed = comparison.compareResults(this.#results);
     comparison.compareStates(this.#states);
     if (narrowed !== null) this.#publish(this.#results.divide(narrowed), []);

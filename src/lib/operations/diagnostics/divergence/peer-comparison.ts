@@ -26,6 +26,7 @@ export class PeerComparison {
   /** The earliest and narrowest range in which the results are known to differ. */
   #results: IndexRange | null = null;
   readonly #states = new Map<StatePart, Index>();
+  #ignoredIndex: Index = 0;
 
   constructor(peer: Member) {
     this.peer = peer;
@@ -44,13 +45,20 @@ export class PeerComparison {
     this.#waitingStates = [...this.#waitingStates, ...states].slice(-WAITING_MAX);
   }
 
+  /** The entry `index` has made the replicas equal, so earlier differences no longer matter. */
+  ignoreUpTo(index: Index): void {
+    this.#ignoredIndex = index;
+    if (this.#results !== null && this.#results.from <= index) this.#results = null;
+    for (const [part, first] of this.#states) if (first < index) this.#states.delete(part);
+  }
+
   /** Returns the range in which the results differ, if it has just become earlier or narrower. */
   compareResults(own: ResultDigests): IndexRange | null {
     const before = this.#results;
     for (const range of this.#waitingRanges.filter(({ to }) => to <= own.last))
       partsOf(range).forEach((part, at) => {
         const digest = own.digestOf(part);
-        if (digest !== null) this.#record(part, digest === range.digests[at]);
+        if (digest !== null && part.from > this.#ignoredIndex) this.#record(part, digest === range.digests[at]);
       });
     this.#waitingRanges = this.#waitingRanges.filter(({ to }) => to > own.last);
     return this.#results === before ? null : this.#results;
@@ -58,6 +66,7 @@ export class PeerComparison {
 
   compareStates(own: StateDigests): void {
     this.#waitingStates = this.#waitingStates.filter(({ part, index, digest }) => {
+      if (index < this.#ignoredIndex) return false;
       const ownDigest = own.digestAt(part, index);
       if (ownDigest === null) return true;
       const first = this.#states.get(part) ?? index;

@@ -1,12 +1,13 @@
 /**
- * Decides whose state becomes the first outcome of a typed state machine. That outcome replaces the state of every
- * member, and logged commands may have left different ones: a member ran with other handlers, or without the module.
+ * Compares the voters' states before the first outcome of a typed state machine. That outcome replaces the state of
+ * every member, and logged commands may have left different ones: a member ran with other handlers, or without the
+ * module.
  *
  * From the raise of the level until the first outcome, each member hashes its state, and reports the digest in its
  * heartbeat acknowledgements. No command is logged in that time, so all digests after the last command are comparable.
  *
- * Invariant: a leader logs its state only if no other state can be that of more voters. A voter that has no state
- * supports none. If another state prevails, the leader hands over to a voter that has it.
+ * Invariant: a leader logs its state only if that state prevails (`prevailing-state.ts`). If another one does, the
+ * leader hands over to a voter that has it.
  */
 import { configurationAt } from "../../core/log.ts";
 import type { Message } from "../../core/message.ts";
@@ -20,17 +21,15 @@ import type { Logger } from "../../ports/log.ts";
 import { OUTCOME_LEVEL } from "../../ports/outcomes.ts";
 import type { StateMachineHost } from "../apply/state-machine-host.ts";
 import { LeadershipOffers } from "../leadership-offers.ts";
-
-/** The digest of a member on which no logged command has started the state machine. */
-const NO_STATE = "none";
+import { NO_STATE, prevails, type ReportedState } from "./prevailing-state.ts";
 
 /** Hashing runs for about this long in one turn of the event loop. */
 const SLICE_MS = 5;
 
 const OUTVOTED =
-  "the state machine of this node differs from that of most voters: it hands over leadership, and will take their state";
+  "the state machine of this node differs from that of other voters, which prevails: it hands over leadership, and will take their state";
 const UNDECIDED =
-  "the state machine differs between the voters, and typed commands wait until those named have reported theirs: start, reconnect or remove them";
+  "typed commands wait until the voters have compared their state machines, and those named do not answer: start, reconnect or remove them";
 
 interface ComparisonDeps {
   readonly state: ServerState;
@@ -38,20 +37,18 @@ interface ComparisonDeps {
   readonly log: Logger;
   readonly names: CommandNames;
   readonly host: StateMachineHost;
+  readonly hasRunWithoutMachine: boolean;
   requestDrain(): void;
   offerLeadership(to: NodeId): void;
 }
 
-/** The voters by what they have reported. */
 interface Tally {
-  /** The number of voters that have the leader's state, including the leader. */
-  readonly own: number;
-  /** The largest group with another state. */
-  readonly rivals: readonly NodeId[];
+  /** The leader's own digest. */
+  readonly digest: string;
+  /** The reports of the voters, including the leader. */
+  readonly reports: readonly ReportedState[];
   readonly awaited: readonly Progress[];
 }
-
-const prevails = ({ own, rivals, awaited }: Tally): boolean => own >= rivals.length + awaited.length;
 
 export class StateComparison {
   readonly #deps: ComparisonDeps;
@@ -67,7 +64,7 @@ export class StateComparison {
   /** Whether the leader may log its applied state. It has itself logged no typed command after `typedIndex`. */
   mayLogState(leader: Leader, typedIndex: Index): boolean {
     const tally = this.#tally(leader, typedIndex);
-    return tally !== null && prevails(tally);
+    return tally !== null && prevails(tally.digest, tally.reports, tally.awaited.length);
   }
 
   /** Call this after each drain, on every member. */
@@ -77,12 +74,13 @@ export class StateComparison {
     this.#hashSlice();
     const tally = state.role.name === "leader" ? this.#tally(state.role, typedIndex) : null;
     if (tally === null) return this.#offers.reset();
-    const { own, rivals, awaited } = tally;
-    if (rivals.length > own && rivals.length >= own + awaited.length) {
-      if (!this.#wasOutvoted) log.warn({ members: rivals }, OUTVOTED);
-      this.#wasOutvoted = true;
-      this.#offers.poll(clock.nowMs(), (id) => rivals.includes(id));
-    } else if (rivals.length > 0 && !prevails(tally)) this.#warnOfSilent(awaited);
+    const { digest, reports, awaited } = tally;
+    if (prevails(digest, reports, awaited.length)) return;
+    const successors = reports.filter((report) => prevails(report.digest, reports, awaited.length)).map(({ id }) => id);
+    if (successors.length === 0) return this.#warnOfSilent(awaited);
+    if (!this.#wasOutvoted) log.warn({ members: successors }, OUTVOTED);
+    this.#wasOutvoted = true;
+    this.#offers.poll(clock.nowMs(), successors);
   }
 
   /**
@@ -94,8 +92,10 @@ export class StateComparison {
     if (body.type !== "heartbeatAck" || body.status === undefined || !this.#isComparing) return message;
     const stateDigest = this.#digest;
     if (stateDigest === null || this.#deps.host.appliedIndex < body.status.appliedIndex) return message;
+    const { hasRunWithoutMachine } = this.#deps;
+    const status = { ...body.status, stateDigest, ...(hasRunWithoutMachine && { hasRunWithoutMachine }) };
     const priority = this.#wasOutvoted ? 0 : body.priority;
-    return { ...message, body: { ...body, priority, status: { ...body.status, stateDigest } } };
+    return { ...message, body: { ...body, priority, status } };
   }
 
   get #isComparing(): boolean {
@@ -129,24 +129,25 @@ export class StateComparison {
 
   /** Returns null until the leader has applied every logged command, and has hashed the state that they have left. */
   #tally(leader: Leader, typedIndex: Index): Tally | null {
-    const { state, host } = this.#deps;
+    const { state, host, hasRunWithoutMachine } = this.#deps;
     const index = Math.max(typedIndex, leader.firstIndex);
     const digest = this.#digest;
     if (digest === null || host.appliedIndex < index) return null;
-    // The leader has applied the log from its first entry, so no member can have a state that it lacks.
-    if (digest === NO_STATE && state.snapshot === null) return { own: 0, rivals: [], awaited: [] };
-    const groups = new Map<string, NodeId[]>();
+    const reports: ReportedState[] = [{ id: state.self.id, digest, hasRunWithoutMachine }];
     const awaited: Progress[] = [];
+    // The leader has applied the log from its first entry, so no member can have a state that it lacks.
+    if (digest === NO_STATE && state.snapshot === null) return { digest, reports, awaited };
     for (const progress of leader.progress.values()) {
       const { member, status } = progress;
       if (!isVoter(configurationIn(state), member)) continue;
-      const reported = status !== undefined && status.appliedIndex >= index ? status.stateDigest : undefined;
-      if (reported === undefined) awaited.push(progress);
-      else if (reported !== NO_STATE) groups.set(reported, [...(groups.get(reported) ?? []), member.id]);
+      if (status?.stateDigest === undefined || status.appliedIndex < index) awaited.push(progress);
+      else
+        reports.push({
+          id: member.id,
+          digest: status.stateDigest,
+          hasRunWithoutMachine: status.hasRunWithoutMachine === true,
+        });
     }
-    const own = digest === NO_STATE ? 0 : 1 + (groups.get(digest)?.length ?? 0);
-    groups.delete(digest);
-    const [rivals = []] = [...groups.values()].sort((one, other) => other.length - one.length);
-    return { own, rivals, awaited };
+    return { digest, reports, awaited };
   }
 }

@@ -4,6 +4,7 @@ import {
   ResultDigests,
   RING_ENTRIES,
 } from "../../../../../src/lib/operations/diagnostics/divergence/result-digests.ts";
+import { encodeOutcomeEnvelope, encodePartEnvelope } from "../../../../../src/lib/raft/driver/apply/envelope.ts";
 import type { DigestReport } from "../../../../../src/lib/raft/ports/divergence.ts";
 import type { StateMachine } from "../../../../../src/lib/raft/ports/state-machine.ts";
 import { byteStringOf } from "../../../../../src/lib/store/keys/bytes.ts";
@@ -11,6 +12,7 @@ import { encodeCommand } from "../../../../../src/lib/store/keys/format.ts";
 import { defineMachine } from "../../../../../src/lib/store/machine/definition.ts";
 import { TypedMachine } from "../../../../../src/lib/store/machine/typed-machine.ts";
 import { decodeDigestReport, encodeDigestReport } from "../../../../../src/lib/wire/digest-report.ts";
+import { entriesOf } from "../../../store/machine/logged-outcomes.ts";
 import { Replicas } from "./replicas.ts";
 
 /**
@@ -339,4 +341,20 @@ describe("a node's report of its digests", () => {
       "ab3ababdd2bd0567",
     ]);
   });
+});
+
+test("the alarm about a typed state machine ends with the first outcome, which makes the states equal", async () => {
+  const adding = (step: number) =>
+    new TypedMachine(defineMachine({ initial: () => ({ n: 0 }), commands: { add: (state) => (state.n += step) } }));
+  const machines = [1, 1, 8].map(adding);
+  for (const [at, machine] of machines.entries()) cluster.start(`n${at + 1}`, machine);
+  cluster.commit('{"command":"add"}', 3);
+  await cluster.pass();
+  expectEverywhere([{ node: "n3" }]);
+
+  const { parts, last } = entriesOf(machines[0].firstOutcome(1));
+  for (const part of parts) cluster.commitEnvelope(encodePartEnvelope(part));
+  cluster.commitEnvelope(encodeOutcomeEnvelope({ clientId: 0, sequence: 0 }, last));
+  await cluster.pass();
+  expectEverywhere([]);
 });

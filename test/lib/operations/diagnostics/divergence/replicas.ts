@@ -80,7 +80,13 @@ export class Replicas {
 
   /** Commits `count` copies of a command. */
   commit(command: Uint8Array | string, count = 1): void {
-    const envelope = encodeEnvelope({ type: "propose", clientId: 0, sequence: 0, command: Buffer.from(command) });
+    this.commitEnvelope(
+      encodeEnvelope({ type: "propose", clientId: 0, sequence: 0, command: Buffer.from(command) }),
+      count,
+    );
+  }
+
+  commitEnvelope(envelope: Uint8Array, count = 1): void {
     for (let left = count; left > 0; left -= 1)
       this.#log.push({ type: "command", index: this.#log.length + 1, term: 1, command: envelope });
     this.#catchUp();

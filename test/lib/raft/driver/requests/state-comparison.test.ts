@@ -50,7 +50,7 @@ async function raisedLeader({ size = 3, hasState = true } = {}) {
   const report = (id: string, status = {}): void => {
     const round = rig.sentOf("heartbeat").at(-1)?.body.round ?? 1;
     const fields = { featureLevel: 4, commands, appliedIndex: lastIndex(), ...status };
-    rig.receive(id, 1, { ...heartbeatAck(round, lastIndex()), status: statusOf(fields) });
+    rig.receive(id, 1, { ...heartbeatAck(round, rig.state.commitIndex), status: statusOf(fields) });
   };
   if (hasState) {
     for (const id of others) report(id, { featureLevel: 3 });
@@ -61,14 +61,15 @@ async function raisedLeader({ size = 3, hasState = true } = {}) {
   commit();
 
   /** Lets the followers report for some election timeouts. A follower without a report is silent. */
-  const play = (reports: readonly (string | object | null)[]) => {
+  const play = (reports: readonly (string | object | null)[], { isLagging = false } = {}) => {
+    const offered = new Set<string>();
     for (let ms = 0; ms < 3 * TIMING.electionTimeoutMaxMs && rig.role === "leader"; ms += TIMING.heartbeatMs) {
       for (const [at, status] of reports.entries())
         if (status !== null) report(`n${at + 2}`, typeof status === "string" ? { stateDigest: status } : status);
       rig.clock.pass(TIMING.heartbeatMs);
-      if (lastIndex() > rig.state.commitIndex) commit();
+      if (rig.state.role.transfer) offered.add(rig.state.role.transfer.to);
+      if (!isLagging && lastIndex() > rig.state.commitIndex) commit();
     }
-    const offered = new Set(rig.sentOf("timeoutNow").map(({ to }) => to));
     return { isLogged: machine.hasOutcomes, offered: [...offered] };
   };
   return { rig, play };
@@ -90,6 +91,19 @@ describe("a leader whose state is the work of logged commands", () => {
   test("offers leadership only to the voters of the largest group if it is outvoted", async () => {
     const { play } = await raisedLeader({ size: 5 });
     expect(play([THIRD, "none", OTHER, OTHER])).toEqual({ isLogged: false, offered: ["n4", "n5"] });
+  });
+
+  test("hands over although no follower ever has the whole log", async () => {
+    const { rig, play } = await raisedLeader();
+    play([OTHER, null]);
+    const reports = [OTHER, OTHER].map((stateDigest) => ({ stateDigest, appliedIndex: rig.state.commitIndex }));
+    rig.request({ type: "register" });
+    expect(play(reports, { isLagging: true }).offered).toContain("n2");
+  });
+
+  test("logs it against a majority that has run without the module", async () => {
+    const doubtful = { stateDigest: OTHER, hasRunWithoutMachine: true };
+    expect((await raisedLeader()).play([doubtful, doubtful])).toEqual(LOGGED);
   });
 
   test("waits for a silent voter that could outvote it, and names that voter", async () => {
@@ -116,8 +130,9 @@ describe("a leader whose state is the work of logged commands", () => {
 
 describe("a leader whose snapshot has no state machine", () => {
   test("logs its initial state only once no voter has a state", async () => {
-    const { play } = await raisedLeader({ hasState: false });
+    const { rig, play } = await raisedLeader({ hasState: false });
     expect(play(["none", null])).toEqual(WAITING);
+    expect(rig.loggedValues).toContainEqual({ members: ["n3"] });
     expect(play(["none", "none"])).toEqual(LOGGED);
   });
 
