@@ -61,6 +61,7 @@ test("an event waits until the running call is 10 s old, and the calls after it 
   await passTo(9999);
   expect(seen).toEqual([0]);
   await passTo(10_000);
+  expect(seen).toEqual([0, 1]);
   calls[0]?.reject("late");
   await passTo(19_999);
   expect([seen, errors]).toEqual([[0, 1], ["late"]]);
