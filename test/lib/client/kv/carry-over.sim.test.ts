@@ -224,6 +224,11 @@ describe("when a schema strips fields from a stored value, update()", () => {
       compute: (value) => ({ ...raised(value), id: 2 }),
     },
     {
+      what: "refuses a whole value with another id, even if all its other fields have changed",
+      stored: { id: 1, n: 5, _: "a" },
+      compute: (value) => ({ ...value, id: 2, n: 6 }),
+    },
+    {
       what: "refuses an object with another id that has no other field",
       stored: { last: { id: 1, _: "a" } },
       compute: ({ last }) => ({ last: { ...last, id: 2 } }),

@@ -113,7 +113,8 @@ export class Successor {
       this.#copies.push({ value: next, origin });
       return this.#draftObject(next, origin, OUTERMOST);
     }
-    if (origin !== undefined && hasOtherId(next, origin) && keepsAField(next, origin.seen))
+    // The whole value is more often copied than replaced, even if all its known fields change.
+    if (origin !== undefined && hasOtherId(next, origin) && (origin === this.#root || keepsAField(next, origin.seen)))
       this.#doubtful.push([origin]);
     const object = unmatched(next, place);
     this.#added.push(object);
