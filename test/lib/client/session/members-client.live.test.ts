@@ -141,6 +141,22 @@ test("a removal of a member that gets no answer is sent only once, and fails wit
   expect(removals).toEqual(["n3"]);
 });
 
+test("a removal is not sent if NATS forbids its inbox after the leader has answered the list", async () => {
+  const link = await linkTo("admin");
+  const subscribe = link.subscribe.bind(link);
+  const { asked } = await node("n1", {
+    async list() {
+      vi.spyOn(link, "subscribe").mockImplementation((subject, _onFrame, onRefused) => {
+        void link.flush().then(() => onRefused?.("Permissions Violation for Subscription"));
+        return subscribe(subject, () => undefined);
+      });
+      return REPORT;
+    },
+  });
+  const outcome = await codeOf(new MembersClient({ link, cluster: "zy", timeoutMs: 5000 }).remove("n2"));
+  expect([outcome, asked]).toEqual(["NATS_REFUSED", []]);
+});
+
 test("a request to remove a member tells the leader how long the client will still wait", async () => {
   const timeouts: unknown[] = [];
   await node("n1", { remove: async (_, timeoutMs) => void timeouts.push(timeoutMs) });

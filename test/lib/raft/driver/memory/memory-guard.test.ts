@@ -45,10 +45,21 @@ const propose = (rig: Rig, bytes: number) =>
 test("a leader that exceeds its memory budget appends no memory alarm until the raise of the feature level is committed", async () => {
   const { rig, meter } = await guarded({ featureLevel: 1, preferences: statusOf() });
   meter.percent = 110;
-  pass(rig, TIMING.heartbeatMs * 3, {});
-  expect(loggedEntries(rig)).toEqual([]);
+  for (let ms = 0; ms < 400; ms += TIMING.heartbeatMs) {
+    pass(rig, TIMING.heartbeatMs, {});
+    rig.receive("n2", 1, heartbeatAck(rig.sentOf("heartbeat").at(-1)?.body.round ?? 0));
+  }
+  expect([rig.role, loggedEntries(rig)]).toEqual(["leader", []]);
   pass(rig, 200);
   expect(loggedEntries(rig)).toHaveLength(1);
+});
+
+test("a leader logs no command of the operator until the raise of the feature level is committed", async () => {
+  const { rig } = await guarded({ featureLevel: 1, preferences: statusOf() });
+  const answers: unknown[] = [];
+  rig.driver.operatorHost.logCommand(rig.store.memoryAlarmCommand("n2"), (answer) => answers.push(answer));
+  rig.clock.settle();
+  expect([answers, loggedEntries(rig)]).toMatchObject([[{ code: "NOT_LEADER" }], []]);
 });
 
 test("a leader that has used up its memory budget appends one memory alarm to the Raft log, and logs an error when the alarm is applied", async () => {
