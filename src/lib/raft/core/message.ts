@@ -98,7 +98,7 @@ export interface FollowerStatus extends Preferences {
   readonly memoryPercent?: number;
   /** Stands for the follower's typed state before the first outcome. The driver adds it, and the core only keeps it. */
   readonly stateDigest?: string;
-  /** Comes with `stateDigest` if a node without the typed state machine has used the follower's data folder. */
+  /** Sent until the first outcome, if a node without the typed state machine has used the follower's data folder. */
   readonly hasRunWithoutMachine?: true;
   /** How long a sync takes on the follower, in whole ms (`extensions/sync-time.ts`). Absent means 0. */
   readonly syncMs?: number;

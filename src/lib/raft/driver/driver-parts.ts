@@ -157,7 +157,7 @@ function createTypedParts(
   host: StateMachineHost,
   names: CommandNames,
 ): TypedParts {
-  const { state, clock, log, hasRunWithoutMachine = false } = deps;
+  const { state, clock, log, announcedByAll, hasRunWithoutMachine = false } = deps;
   const offerLeadership = (to: NodeId): void => {
     hooks.transferLeadership(to, "diverged").catch((err: unknown) => log.info({ err, to }, STATE_HOLDER_NOT_LEADING));
   };
@@ -172,7 +172,8 @@ function createTypedParts(
     requestDrain,
     offerLeadership,
   });
-  return { names, gate: new CommandGate(state, names, deps.announcedByAll), comparison };
+  const gate = new CommandGate({ state, names, comparison, hasRunWithoutMachine, announcedByAll });
+  return { names, gate, comparison };
 }
 
 function createDiskParts(deps: DriverDeps, hooks: DriverHooks, host: StateMachineHost): DiskParts {

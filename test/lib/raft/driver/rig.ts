@@ -68,6 +68,7 @@ export interface RigOptions {
   /** A typed state machine for the node. By default the node runs a `JournalMachine`, which records its commands. */
   readonly typedMachine?: NamedStateMachine;
   readonly announcedByAll?: () => string;
+  readonly hasRunWithoutMachine?: boolean;
   /** Stands in for the application's `lead()` callback. By default there is none. */
   readonly work?: LeaderWork;
   /** Supplies the node's memory readings. By default the node does not monitor its memory. */

@@ -11,6 +11,9 @@
  * So once all members have announced a name, the leader logs that the name is *in use*. From then on only a member that
  * responds without the name blocks the command.
  *
+ * A state machine does not start below level 4 while a member has run without it. Either the cluster is one of keys, or
+ * that member may have missed commands. This lets `prevailing-state.ts` distrust the state of such a member.
+ *
  * A supervisor that has started all members has seen their announcements before any leader has. The names that they
  * share count as in use too, so a cluster can lose a member before its first leader has logged anything.
  */
@@ -21,19 +24,33 @@ import { type ClientResponse, failureResponse } from "../../ports/client-listene
 import type { CommandNames } from "../../ports/command-names.ts";
 import { OUTCOME_LEVEL } from "../../ports/outcomes.ts";
 import { encodeEnvelope } from "../apply/envelope.ts";
+import { levelRefusal } from "./level-refusal.ts";
 import type { WriteRequest } from "./pending-proposals.ts";
+import type { StateComparison } from "./state-comparison.ts";
 
 const NOT_READY = "the leader does not know the members' commands yet, so the command was not executed: try again";
+
+interface GateDeps {
+  readonly state: ServerState;
+  readonly names: CommandNames;
+  readonly comparison: Pick<StateComparison, "awaited">;
+  readonly hasRunWithoutMachine: boolean;
+  readonly announcedByAll?: (() => string) | undefined;
+}
 
 export class CommandGate {
   readonly #state: ServerState;
   readonly #names: CommandNames;
+  readonly #comparison: GateDeps["comparison"];
+  readonly #hasRunWithoutMachine: boolean;
   readonly #announcedByAll: () => string;
   #nextRecordMs = Number.NEGATIVE_INFINITY;
 
-  constructor(state: ServerState, names: CommandNames, announcedByAll = (): string => "") {
+  constructor({ state, names, comparison, hasRunWithoutMachine, announcedByAll = (): string => "" }: GateDeps) {
     this.#state = state;
     this.#names = names;
+    this.#comparison = comparison;
+    this.#hasRunWithoutMachine = hasRunWithoutMachine;
     this.#announcedByAll = announcedByAll;
   }
 
@@ -60,17 +77,21 @@ export class CommandGate {
     if (isKnownHere && this.#names.hasOutcomes) return null;
     const isInUse = this.#names.isInUse(name) || isIn(this.#announcedByAll());
     if (role.name !== "leader") return isKnownHere && isInUse ? null : notReady(leaderId);
+    const isRecent = ({ answeredMs }: Progress): boolean =>
+      nowMs - answeredMs < this.#state.timing.electionTimeoutMaxMs;
     if (this.needsOutcomes) {
       // An earlier leader may have executed the command, or logged the first outcome.
       if (appliedIndex < role.firstIndex && !isKnownHere) return notReady(leaderId);
       if (!isKnownHere) return notEnabled(name, [self.id], IS_MISSING);
-      if (this.allHaveMachine(role)) return null;
+      if (this.allHaveMachine(role)) {
+        const silent = this.#comparison.awaited.filter((progress) => !isRecent(progress));
+        return silent.length === 0 ? null : notCompared(idsOf(silent));
+      }
       if (appliedIndex < role.firstIndex) return notReady(leaderId);
-    }
+    } else if (this.#startsOnlyWithOutcomes(role))
+      return appliedIndex < role.firstIndex ? notReady(leaderId) : levelRefusal(this.#state, OUTCOME_LEVEL, nowMs);
 
     const unannounced = membersWithout(role, this.needsOutcomes ? hasMachine : isIn);
-    const isRecent = ({ answeredMs }: Progress): boolean =>
-      nowMs - answeredMs < this.#state.timing.electionTimeoutMaxMs;
     const lacking = unannounced.filter((progress) => progress.answeredRound > 0 && isRecent(progress));
     if (!isKnownHere) return notEnabled(name, [self.id, ...idsOf(lacking)], IS_MISSING);
     if (lacking.length > 0) return notEnabled(name, idsOf(lacking), IS_MISSING);
@@ -85,6 +106,7 @@ export class CommandGate {
     const { role, appliedIndex, timing } = this.#state;
     if (this.#names.unused.length === 0 || nowMs < this.#nextRecordMs) return null;
     if (role.name !== "leader" || appliedIndex < role.firstIndex || this.needsOutcomes) return null;
+    if (this.#startsOnlyWithOutcomes(role)) return null;
     const isAgreed = (name: string): boolean =>
       this.#names.matcher(name)(this.#announcedByAll()) || membersWithout(role, this.#names.matcher(name)).length === 0;
     const agreed = this.#names.unused.filter(isAgreed);
@@ -92,6 +114,12 @@ export class CommandGate {
     // The record is repeated if it has not been applied by then. A second copy changes nothing.
     this.#nextRecordMs = nowMs + timing.electionTimeoutMaxMs;
     return encodeEnvelope({ type: "propose", clientId: 0, sequence: 0, command: this.#names.encodeInUse(agreed) });
+  }
+
+  #startsOnlyWithOutcomes(leader: Leader): boolean {
+    if (this.#names.hasCommands) return false;
+    const members = [...leader.progress.values()];
+    return this.#hasRunWithoutMachine || members.some(({ status }) => status?.hasRunWithoutMachine === true);
   }
 }
 
@@ -113,4 +141,10 @@ function notEnabled(command: string, ids: readonly string[], advice: string): Cl
   const nodes = ids.toSorted().join(", ");
   const message = `the command "${command}" has not been announced by ${nodes}. ${advice}`;
   return { type: "error", code: "FEATURE_NOT_ENABLED", message, mayHaveExecuted: false, leader: null, nodes, command };
+}
+
+function notCompared(ids: readonly string[]): ClientResponse {
+  const nodes = ids.toSorted().join(", ");
+  const message = `the voters must compare their state machines once, and ${nodes} must take part. Those named do not answer the leader, so start, reconnect or remove them`;
+  return { type: "error", code: "FEATURE_NOT_ENABLED", message, mayHaveExecuted: false, leader: null, nodes };
 }

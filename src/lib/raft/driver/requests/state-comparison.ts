@@ -28,8 +28,6 @@ const SLICE_MS = 5;
 
 const OUTVOTED =
   "the state machine of this node differs from that of other voters, which prevails: it hands over leadership, and will take their state";
-const UNDECIDED =
-  "typed commands wait until the voters have compared their state machines, and those named do not answer: start, reconnect or remove them";
 
 interface ComparisonDeps {
   readonly state: ServerState;
@@ -54,11 +52,16 @@ export class StateComparison {
   readonly #deps: ComparisonDeps;
   readonly #offers: LeadershipOffers;
   #wasOutvoted = false;
-  #hasWarnedOfWait = false;
+  #awaited: readonly Progress[] = [];
 
   constructor(deps: ComparisonDeps) {
     this.#deps = deps;
     this.#offers = new LeadershipOffers(deps.state, deps.offerLeadership);
+  }
+
+  /** The voters without whose reports this leader cannot tell which state prevails. */
+  get awaited(): readonly Progress[] {
+    return this.#awaited;
   }
 
   /** Whether the leader may log its applied state. It has itself logged no typed command after `typedIndex`. */
@@ -69,6 +72,7 @@ export class StateComparison {
 
   /** Call this after each drain, on every member. */
   poll(typedIndex: Index): void {
+    this.#awaited = [];
     if (!this.#isComparing) return;
     const { state, clock, log } = this.#deps;
     this.#hashSlice();
@@ -77,7 +81,10 @@ export class StateComparison {
     const { digest, reports, awaited } = tally;
     if (prevails(digest, reports, awaited.length)) return;
     const successors = reports.filter((report) => prevails(report.digest, reports, awaited.length)).map(({ id }) => id);
-    if (successors.length === 0) return this.#warnOfSilent(awaited);
+    if (successors.length === 0) {
+      this.#awaited = awaited;
+      return;
+    }
     if (!this.#wasOutvoted) log.warn({ members: successors }, OUTVOTED);
     this.#wasOutvoted = true;
     this.#offers.poll(clock.nowMs(), successors);
@@ -89,11 +96,14 @@ export class StateComparison {
    */
   withReport(message: Message): Message {
     const { body } = message;
-    if (body.type !== "heartbeatAck" || body.status === undefined || !this.#isComparing) return message;
-    const stateDigest = this.#digest;
-    if (stateDigest === null || this.#deps.host.appliedIndex < body.status.appliedIndex) return message;
-    const { hasRunWithoutMachine } = this.#deps;
-    const status = { ...body.status, stateDigest, ...(hasRunWithoutMachine && { hasRunWithoutMachine }) };
+    const { names, host, hasRunWithoutMachine } = this.#deps;
+    if (body.type !== "heartbeatAck" || body.status === undefined || names.hasOutcomes) return message;
+    const stateDigest = this.#isComparing && host.appliedIndex >= body.status.appliedIndex ? this.#digest : null;
+    const status = {
+      ...body.status,
+      ...(stateDigest !== null && { stateDigest }),
+      ...(hasRunWithoutMachine && { hasRunWithoutMachine }),
+    };
     const priority = this.#wasOutvoted ? 0 : body.priority;
     return { ...message, body: { ...body, priority, status } };
   }
@@ -117,14 +127,6 @@ export class StateComparison {
       if (clock.nowMs() >= endsMs) return requestDrain();
       names.hashNextChunk();
     }
-  }
-
-  #warnOfSilent(awaited: readonly Progress[]): void {
-    const { state, clock, log } = this.#deps;
-    const silent = awaited.filter(({ answeredMs }) => clock.nowMs() - answeredMs > state.timing.electionTimeoutMaxMs);
-    if (silent.length === 0 || this.#hasWarnedOfWait) return;
-    this.#hasWarnedOfWait = true;
-    log.warn({ members: silent.map(({ member }) => member.id) }, UNDECIDED);
   }
 
   /** Returns null until the leader has applied every logged command, and has hashed the state that they have left. */

@@ -8,6 +8,7 @@ import { TypedMachine } from "../../../../../src/lib/store/machine/typed-machine
 import { follower, heartbeatAck, readyLeader, statusOf, TIMING } from "../rig.ts";
 
 const ADD = encodeCall("command", "add", 0);
+const COMMAND = { type: "propose", clientId: 0, sequence: 0, command: ADD } as const;
 
 const counter = (step = 1) =>
   new TypedMachine(defineMachine({ initial: () => ({ n: 0 }), commands: { add: (state) => (state.n += step) } }));
@@ -54,7 +55,7 @@ async function raisedLeader({ size = 3, hasState = true } = {}) {
   };
   if (hasState) {
     for (const id of others) report(id, { featureLevel: 3 });
-    rig.request({ type: "propose", clientId: 0, sequence: 0, command: ADD });
+    rig.request(COMMAND);
     commit();
   } else await expect.poll(() => rig.state.snapshot ?? commit()).toBeTruthy();
   for (const id of others) report(id);
@@ -109,7 +110,7 @@ describe("a leader whose state is the work of logged commands", () => {
   test("waits for a silent voter that could outvote it, and names that voter", async () => {
     const { rig, play } = await raisedLeader();
     expect(play([OTHER, null])).toEqual(WAITING);
-    expect(rig.loggedValues).toContainEqual({ members: ["n3"] });
+    expect(rig.request(COMMAND).answers).toMatchObject([{ code: "FEATURE_NOT_ENABLED", nodes: "n3" }]);
     expect(play([OTHER, SAME])).toEqual(LOGGED);
   });
 
@@ -132,7 +133,7 @@ describe("a leader whose snapshot has no state machine", () => {
   test("logs its initial state only once no voter has a state", async () => {
     const { rig, play } = await raisedLeader({ hasState: false });
     expect(play(["none", null])).toEqual(WAITING);
-    expect(rig.loggedValues).toContainEqual({ members: ["n3"] });
+    expect(rig.request(COMMAND).answers).toMatchObject([{ code: "FEATURE_NOT_ENABLED", nodes: "n3" }]);
     expect(play(["none", "none"])).toEqual(LOGGED);
   });
 
@@ -145,7 +146,7 @@ describe("a leader whose snapshot has no state machine", () => {
 test("a follower reports the digest of its latest state", async () => {
   const machine = counter();
   const preferences = { featureLevel: 4, leaseMs: 0, commands: machine.announcement };
-  const rig = await follower({ typedMachine: machine, featureLevel: 4, preferences });
+  const rig = await follower({ typedMachine: machine, featureLevel: 4, preferences, hasRunWithoutMachine: true });
   const append = (index: number, command: Uint8Array) => {
     const bytes = encodeEnvelope({ type: "propose", clientId: 0, sequence: 0, command });
     const entries = [{ type: "command", index, term: 1, command: bytes } as const];
@@ -159,6 +160,24 @@ test("a follower reports the digest of its latest state", async () => {
     return rig.sentOf("heartbeatAck").at(-1)?.body.status?.stateDigest;
   };
   expect(reported()).toBe("none");
+  expect(rig.sentOf("heartbeatAck").at(-1)?.body.status).toMatchObject({ hasRunWithoutMachine: true });
   append(1, machine.encodeInUse(["add"]));
   expect([append(2, ADD), append(3, ADD)]).toEqual([SAME, OTHER]);
+});
+
+test.each(["n1", "n3"])("a state machine does not start at level 3 if %s has run without it", async (id) => {
+  const machine = counter();
+  const commands = machine.announcement;
+  const preferences = { featureLevel: 3, leaseMs: 0, commands };
+  const rig = await readyLeader({ typedMachine: machine, preferences, hasRunWithoutMachine: id === "n1" });
+  for (const other of ["n2", "n3"]) {
+    const status = statusOf({ featureLevel: 4, commands, ...(other === id && { hasRunWithoutMachine: true }) });
+    rig.receive(other, 1, { ...heartbeatAck(1), status });
+  }
+  const { answers } = rig.request(COMMAND);
+  rig.clock.settle();
+  expect([answers, lastPosition(rig.state.log).index]).toMatchObject([
+    [{ code: "FEATURE_NOT_ENABLED", nodes: "n1" }],
+    1,
+  ]);
 });
