@@ -17,6 +17,7 @@
  */
 import { awaitersAmong } from "../../platform/call-chain.ts";
 import type { Timer } from "../../raft/ports/clock.ts";
+import { LockKind } from "../../wire/store-messages.ts";
 import type { RunningWork, WorkRunner } from "./work.ts";
 
 export class FinishingPhase {
@@ -50,12 +51,14 @@ export class FinishingPhase {
   }
 
   /**
-   * Whether the phase may depend on the caller. Late work may wait for it in ways that cannot be seen, such as through a
-   * lock. Of work that began still later, only a direct wait counts, so that a loop cannot keep the phase going.
+   * Whether the phase may depend on the caller: its work awaits the caller, or the caller runs under a lock that late
+   * work may need. If a dependence is missed, the work is interrupted in the end.
    */
   async mayDependOnCaller(): Promise<boolean> {
-    const awaiters = await awaitersAmong(this.#awaited.keys());
-    return awaiters.length > 0 || this.#late.some((work) => this.#awaited.has(work));
+    const awaiters = await awaitersAmong(this.#runner.running);
+    const isAwaited = (work: RunningWork<unknown>): boolean => this.#awaited.has(work);
+    if (awaiters.some(isAwaited)) return true;
+    return awaiters.some(({ claim }) => claim.kind === LockKind.LOCK) && this.#late.some(isAwaited);
   }
 
   /** Lets work finish that has begun while the phase winds down. */

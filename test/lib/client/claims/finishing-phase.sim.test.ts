@@ -313,21 +313,6 @@ describe("while a once finishes at a close", () => {
   );
 
   test(
-    "the holder of a lock's handle can finish its once while a late once waits for that lock",
-    onOneNode(async (sim) => {
-      const client = sim.client();
-      const lock = await client.locks.acquire("a");
-      const { closed } = await finishing(sim, client);
-      const late = client.once("late", () => client.locks.request("a", ignore));
-      await sim.sleep(5000);
-      expect(await client.once("held", ignore)).toEqual({ ran: true });
-      await lock.release();
-      expect(await late).toEqual({ ran: true });
-      await closed;
-    }),
-  );
-
-  test(
     "a once under a lock does not keep that lock from a late once, and loops of such calls still end",
     onOneNode(async (sim) => {
       const client = sim.client();
@@ -359,9 +344,7 @@ describe("while a once finishes at a close", () => {
       const client = sim.client();
       const { closed } = await finishing(sim, client);
       const inner = () => new Promise((resolve) => void client.once("inner", ignore).catch(() => resolve("refused")));
-      void client.once("bridge", () => sim.sleep(6000));
-      const lateWork = () => sim.sleep(2000).then(inner);
-      const late = sim.sleep(5000).then(() => client.once("late", lateWork).catch(({ code }) => code));
+      const late = client.once("late", () => sim.sleep(5000).then(inner)).catch(({ code }) => code);
       await expectToTake(sim, closed, 10_000);
       expect([await late, await sim.client().once("late", ignore)]).toEqual(["CLIENT_CLOSED", { ran: true }]);
     }),
