@@ -104,7 +104,7 @@ export const STATUS_EN = {
   machine: "State machine: {size}",
   "machine.commands":
     "The state machine logs commands, and a restart runs them again. Keep its handlers unchanged and deterministic until the cluster is at feature level 4 and this note is gone.",
-  "machine.waits": "The state machine starts once every member runs with it (--state-machine FILE).",
+  "machine.waits": "The state machine starts once every member runs with it (--state-machine FILE) at feature level 4.",
   namespace: "Namespace {namespace}: {usage}",
   moreLines: "{count} more lines do not fit. graft status without --watch shows them.",
   moreNamespaces: "graft namespaces shows {count} more.",

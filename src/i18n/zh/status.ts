@@ -95,7 +95,7 @@ export const STATUS_ZH = {
   machine: "状态机：{size}",
   "machine.commands":
     "状态机在日志中记录的是命令，重启时会重新执行。在集群升到特性级别 4、本提示消失之前，请不要修改处理函数，并保持其确定性。",
-  "machine.waits": "所有成员都带上状态机（--state-machine FILE）运行后，状态机才会启用。",
+  "machine.waits": "所有成员都带上状态机（--state-machine FILE）运行，且集群达到特性级别 4 后，状态机才会启用。",
   namespace: "命名空间 {namespace}：{usage}",
   moreLines: "还有 {count} 行显示不下，可用不带 --watch 的 graft status 查看。",
   moreNamespaces: "其余 {count} 个可用 graft namespaces 查看。",

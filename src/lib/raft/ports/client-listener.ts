@@ -114,7 +114,7 @@ export type ClientResponse =
       readonly mayHaveExecuted: boolean;
       /** The current leader, if known. */
       readonly leader: string | null;
-      /** For FEATURE_NOT_ENABLED: the ids of the nodes that hold the feature back, separated by ", ". */
+      /** For FEATURE_NOT_ENABLED: the ids of the nodes that lack the feature, separated by ", ". */
       readonly nodes?: string;
       /**
        * For FEATURE_NOT_ENABLED: the command of a typed state machine that `nodes` lack. Absent if

@@ -84,8 +84,9 @@ export class CommandGate {
       if (appliedIndex < role.firstIndex && !isKnownHere) return notReady(leaderId);
       if (!isKnownHere) return notEnabled(name, [self.id], IS_MISSING);
       if (this.allHaveMachine(role)) {
-        const silent = this.#comparison.awaited.filter((progress) => !isRecent(progress));
-        return silent.length === 0 ? null : notCompared(idsOf(silent));
+        // The report of a voter that answers may yet decide the comparison.
+        const { awaited } = this.#comparison;
+        return awaited.length === 0 || awaited.some(isRecent) ? null : notCompared(idsOf(awaited));
       }
       if (appliedIndex < role.firstIndex) return notReady(leaderId);
     } else if (this.#startsOnlyWithOutcomes(role))

@@ -114,6 +114,12 @@ describe("a leader whose state is the work of logged commands", () => {
     expect(play([OTHER, SAME])).toEqual(LOGGED);
   });
 
+  test("refuses no command while a voter that answers is still hashing its state", async () => {
+    const { rig, play } = await raisedLeader();
+    expect(play([{}, null])).toEqual(WAITING);
+    expect(rig.request(COMMAND).answers).toEqual([]);
+  });
+
   test("does not count a digest from before the last command", async () => {
     const early = { stateDigest: SAME, appliedIndex: 2 };
     expect((await raisedLeader()).play([early, early])).toEqual(WAITING);
