@@ -116,7 +116,7 @@ export interface NamespacesStatus {
 export interface MachineStatus {
   /**
    * What the node's log holds for the machine. With `commands`, a restart runs them again, so the handlers must not
-   * change. With `nothing`, the machine waits until every member has it.
+   * change. With `nothing`, the machine waits until every member has it at feature level 4.
    */
   readonly logs: "outcomes" | "commands" | "nothing";
   /** About the size of the state as JSON. Null until the first outcome. */

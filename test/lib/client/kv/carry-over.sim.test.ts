@@ -208,10 +208,9 @@ describe("when a schema strips fields from a stored value, update()", () => {
       ]),
     },
     {
-      what: "gives an object with another id nothing of the one that it replaces",
+      what: "refuses an object with another id, even if all its other fields have changed",
       stored: { owner: { id: "ann", _: "admin", rights: A } },
       compute: () => ({ owner: { id: "bob", rights: { n: 2 } } }),
-      written: { owner: { id: "bob", rights: { n: 2 } } },
     },
     {
       what: "refuses an object with another id that may be a copy",

@@ -98,7 +98,8 @@ export class CarryOver {
       if (!shown.has(name) && (await this.#hasSameOutput(source.text, expected, without(new Set([name])))))
         this.#refuse(
           `the update might drop or misplace the stored field ${JSON.stringify(name)}, which the schema does not ` +
-            `know; change objects instead of copying them, remove and add in two updates, ${ADVICE}`,
+            "know; change objects instead of copying them, remove and add in two updates, replace the whole value " +
+            `with put, ${ADVICE}`,
         );
   }
 

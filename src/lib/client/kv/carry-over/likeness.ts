@@ -33,14 +33,6 @@ export const fieldNamesOf = (value: unknown): string[] =>
 export const contentOf = (value: unknown): string | undefined =>
   isContainer(value) ? JSON.stringify(value, (_, part) => withSortedFields(part)) : JSON.stringify(value);
 
-/** Whether one of the fields of `original` besides its `id` is unchanged in `value`, or there is no such field. */
-export function keepsAField(value: object, original: unknown): boolean {
-  const fields = Object.entries(Object(original)).filter(([name]) => name !== "id");
-  return (
-    fields.length === 0 || fields.some(([name, field]) => contentOf(field) === contentOf(Reflect.get(value, name)))
-  );
-}
-
 /** Returns all the texts in a value as one, or undefined if it has none. */
 export function allTextsOf(value: unknown): string | undefined {
   if (!isContainer(value)) return undefined;

@@ -7,7 +7,7 @@ import { isRecord } from "../../../errors.ts";
 import { objectsInDoubt, type PresumedCopy, type Removed, type Unmatched } from "./doubts.ts";
 import { matchItems } from "./items.ts";
 import { knownObjects } from "./known-objects.ts";
-import { hasOtherId, idFieldOf, keepsAField, lookOf, textFieldsOf } from "./likeness.ts";
+import { hasOtherId, idFieldOf, lookOf, textFieldsOf } from "./likeness.ts";
 import { StoredNumbers } from "./numbers.ts";
 import type { Origin, Origins } from "./origins.ts";
 
@@ -113,9 +113,8 @@ export class Successor {
       this.#copies.push({ value: next, origin });
       return this.#draftObject(next, origin, OUTERMOST);
     }
-    // The whole value is more often copied than replaced, even if all its known fields change.
-    if (origin !== undefined && hasOtherId(next, origin) && (origin === this.#root || keepsAField(next, origin.seen)))
-      this.#doubtful.push([origin]);
+    // A copy that was given another id cannot be told from a new object.
+    if (origin !== undefined && hasOtherId(next, origin)) this.#doubtful.push([origin]);
     const object = unmatched(next, place);
     this.#added.push(object);
     return this.#draftObject(next, undefined, inside(object));
