@@ -5,7 +5,7 @@ import { writeSnapshot } from "./snapshot.ts";
 
 const DIGEST_CHARACTERS = 16;
 
-export class StateDigest {
+export class IncrementalDigest {
   readonly state: Json;
   readonly #chunks: Iterator<Uint8Array>;
   readonly #hash = createHash("sha256");

@@ -22,7 +22,7 @@ import { OutcomeChain } from "./outcome-chain.ts";
 import { ChainRun, firstOutcome } from "./outcome-run.ts";
 import { PLACEHOLDER } from "./placeholder.ts";
 import { readSnapshot, writeSnapshot } from "./snapshot.ts";
-import { StateDigest } from "./state-digest.ts";
+import { IncrementalDigest } from "./state-digest.ts";
 
 /**
  * Unused arguments that fill 128 KiB of the stack while the leader tries a command before logging it. A command that
@@ -48,7 +48,7 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
   readonly #hashes: ReadonlyMap<string, string>;
   #chain: OutcomeChain;
   #lastSerial = 0;
-  #digest: StateDigest | null = null;
+  #digest: IncrementalDigest | null = null;
   /**
    * The command names that are *in use*: the log has shown that all members knew them. They are replicated state, and
    * may include names that this version of the definition no longer has. The first outcome empties the set.
@@ -106,7 +106,7 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
   }
 
   hashNextChunk(): void {
-    if (this.#digest?.state !== this.state) this.#digest = new StateDigest(this.state);
+    if (this.#digest?.state !== this.state) this.#digest = new IncrementalDigest(this.state);
     this.#digest.hashNextChunk();
   }
 

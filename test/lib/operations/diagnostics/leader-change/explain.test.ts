@@ -265,6 +265,12 @@ const TABLE: readonly Row[] = [
     cause: "diskFull",
   },
   {
+    what: "it handed over since its state differed from that of most voters",
+    leads: requested,
+    output: [lost(to("diverged"))],
+    cause: "diverged",
+  },
+  {
     what: "it was paused",
     output: [lost({ health: hurt({ stops: [stop("paused", 3_100)] }) })],
     cause: "paused",

@@ -1,4 +1,6 @@
-/** The first outcome replaces every member's state, so it must hold that of most voters. These tests play the others. */
+/**
+ * The first outcome replaces every member's state, so it must hold that of most voters. These tests play the others.
+ */
 import { describe, expect, test } from "vitest";
 import { lastPosition } from "../../../../../src/lib/raft/core/log.ts";
 import { encodeEnvelope } from "../../../../../src/lib/raft/driver/apply/envelope.ts";
