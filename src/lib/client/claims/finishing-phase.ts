@@ -15,9 +15,11 @@
  * Work that has outlasted its `drainMs` holds the phase no longer, but is not aborted before the phase ends. Other work
  * may use its signal, and would take that abort for a reason to return.
  */
+import { AsyncLocalStorage } from "node:async_hooks";
 import { awaitersAmong } from "../../platform/call-chain.ts";
 import type { Timer } from "../../raft/ports/clock.ts";
 import { LockKind } from "../../wire/store-messages.ts";
+import type { ClientClaim } from "./claim.ts";
 import type { RunningWork, WorkRunner } from "./work.ts";
 
 export class FinishingPhase {
@@ -30,6 +32,11 @@ export class FinishingPhase {
   readonly #overdue: RunningWork<unknown>[] = [];
   /** The work that held the phase when it began to wind down. */
   #late: readonly RunningWork<unknown>[] = [];
+  /**
+   * The claim of the `once` whose work has led to the current code. It is enabled only during the phase, because it
+   * slows down each `await` of the process.
+   */
+  readonly #origin = new AsyncLocalStorage<ClientClaim>();
   /** The time from which each `drainMs` counts. */
   #startMs = 0;
 
@@ -50,11 +57,18 @@ export class FinishingPhase {
     for (const work of this.#awaited.keys()) this.#limit(work);
   }
 
+  /** Calls the work of a `once`. If that happens during the phase, the calls that the work makes can be recognised. */
+  perform<T>(claim: ClientClaim, work: () => T): T {
+    return this.#awaited.size > 0 ? this.#origin.run(claim, work) : work();
+  }
+
   /**
-   * Whether the phase may depend on the caller: its work awaits the caller, or the caller runs under a lock that late
-   * work may need. If a dependence is missed, the work is interrupted in the end.
+   * Whether the phase may depend on the caller: its work has made the call or awaits it, or the caller runs under a
+   * lock that late work may need. If a dependence is missed, the work is interrupted in the end.
    */
   async mayDependOnCaller(): Promise<boolean> {
+    const origin = this.#origin.getStore();
+    if ([...this.#awaited.keys()].some(({ claim }) => claim === origin)) return true;
     const awaiters = await awaitersAmong(this.#runner.running);
     const isAwaited = (work: RunningWork<unknown>): boolean => this.#awaited.has(work);
     if (awaiters.some(isAwaited)) return true;
@@ -71,6 +85,7 @@ export class FinishingPhase {
   end(): void {
     for (const timer of this.#awaited.values()) timer.cancel();
     this.#awaited.clear();
+    this.#origin.disable();
     this.#beginSecondPhase();
     for (const work of this.#overdue.splice(0)) work.endDrain();
   }

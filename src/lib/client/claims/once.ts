@@ -50,7 +50,8 @@ export async function once(
     throw closing.reason;
   }
   const complete = (): Promise<void> => claim.complete(keepMs);
-  const perform: GrantedWork<void> = async (grant) => checkNotLazy(await work(grant));
+  const perform: GrantedWork<void> = async (grant) =>
+    checkNotLazy(await finishingPhase.perform(claim, () => work(grant)));
   const running = runner.start(claim, perform, { stop: closing, drainMs, interruptedBy: closing, complete });
   if (finishingPhase.isWindingDown) finishingPhase.include(running);
   let thrown: ErrorOptions | undefined;

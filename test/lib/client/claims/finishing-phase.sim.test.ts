@@ -338,13 +338,76 @@ describe("while a once finishes at a close", () => {
     }),
   );
 
+  const NESTED: Record<string, (inner: () => Promise<unknown>, client: Client, sim: Simulation) => Promise<unknown>> = {
+    later: async (inner, _, sim) => {
+      const started = inner();
+      await sim.sleep(100);
+      await started;
+    },
+    "through a callback": (inner) => new Promise((resolve, reject) => void inner().then((ran) => resolve(ran), reject)),
+    "later, under a lock": (inner, client, sim) =>
+      client.locks.request("a", async () => {
+        const started = inner();
+        await sim.sleep(100);
+        await started;
+      }),
+  };
+
+  test.each(Object.entries(NESTED))("a late once completes with a further one that it awaits %s", (_, nest) =>
+    onOneNode(async (sim) => {
+      const client = sim.client();
+      const { closed } = await finishing(sim, client);
+      const inner = () => client.once("inner", () => sim.sleep(100));
+      const late = client.once("late", () => sim.sleep(5000).then(() => nest(inner, client, sim)));
+      await expectToTake(sim, closed, 5150);
+      expect([await late, await sim.client().once("inner", ignore)]).toEqual([{ ran: true }, { ran: false }]);
+    })(),
+  );
+
   test(
-    "a late once that catches the refusal of a further one, which it awaits unseen, is not complete",
+    "a late once completes with a further one that other code has called, if it awaits that code directly",
+    onOneNode(async (sim) => {
+      const client = sim.client();
+      const { closed } = await finishing(sim, client);
+      const prepare = async () => {
+        await sim.sleep(5000);
+        await client.once("inner", ignore);
+      };
+      const prepared = prepare();
+      const late = client.once("late", async () => await prepared);
+      await expectToTake(sim, closed, 5000);
+      expect(await late).toEqual({ ran: true });
+    }),
+  );
+
+  test(
+    "a worker begins no further once while a late one runs, because the limit of the close would cut it short",
+    onOneNode(async (sim) => {
+      const client = sim.client();
+      const { closed } = await finishing(sim, client);
+      const begun: string[] = [];
+      const job = (name: string, ms: number) =>
+        client.once(name, () => {
+          begun.push(name);
+          return sim.sleep(ms);
+        });
+      const worker = job("second", 5000)
+        .then(() => job("third", 6000))
+        .catch(({ code }) => code);
+      void job("slow", 7000);
+      await expectToTake(sim, closed, 7000);
+      expect([await worker, begun]).toEqual(["CLIENT_CLOSED", ["second", "slow"]]);
+    }),
+  );
+
+  test(
+    "a late once that catches the refusal of a further one, which other code has called for it, is not complete",
     onOneNode(async (sim) => {
       const client = sim.client();
       const { closed } = await finishing(sim, client);
       const inner = () => new Promise((resolve) => void client.once("inner", ignore).catch(() => resolve("refused")));
-      const late = client.once("late", () => sim.sleep(5000).then(inner)).catch(({ code }) => code);
+      const shared = sim.sleep(5000).then(inner);
+      const late = client.once("late", () => shared).catch(({ code }) => code);
       await expectToTake(sim, closed, 10_000);
       expect([await late, await sim.client().once("late", ignore)]).toEqual(["CLIENT_CLOSED", { ran: true }]);
     }),
