@@ -33,8 +33,8 @@ export class FinishingPhase {
   /** The work that held the phase when it began to wind down. */
   #late: readonly RunningWork<unknown>[] = [];
   /**
-   * The claim of the `once` whose work has led to the current code. It is enabled only during the phase, because it
-   * slows down each `await` of the process.
+   * The claim of the late `once` whose work has led to the current code. It is enabled only during the phase, because
+   * it slows down each `await` of the process.
    */
   readonly #origin = new AsyncLocalStorage<ClientClaim>();
   /** The time from which each `drainMs` counts. */
@@ -57,14 +57,17 @@ export class FinishingPhase {
     for (const work of this.#awaited.keys()) this.#limit(work);
   }
 
-  /** Calls the work of a `once`. If that happens during the phase, the calls that the work makes can be recognised. */
+  /**
+   * Calls the work of a `once`. Work that begins while the phase winds down keeps the origin of its caller, so that a
+   * chain in which each `once` starts the next ends with its first link.
+   */
   perform<T>(claim: ClientClaim, work: () => T): T {
-    return this.#awaited.size > 0 ? this.#origin.run(claim, work) : work();
+    return this.#awaited.size > 0 && !this.isWindingDown ? this.#origin.run(claim, work) : work();
   }
 
   /**
-   * Whether the phase may depend on the caller: its work has made the call or awaits it, or the caller runs under a
-   * lock that late work may need. If a dependence is missed, the work is interrupted in the end.
+   * Whether the phase may depend on the caller: late work has led to the call, or its work awaits the caller, or the
+   * caller runs under a lock that late work may need. Work whose dependence is missed is interrupted in the end.
    */
   async mayDependOnCaller(): Promise<boolean> {
     const origin = this.#origin.getStore();

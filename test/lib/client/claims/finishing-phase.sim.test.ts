@@ -345,6 +345,12 @@ describe("while a once finishes at a close", () => {
       await started;
     },
     "through a callback": (inner) => new Promise((resolve, reject) => void inner().then((ran) => resolve(ran), reject)),
+    "later, inside a third one": (inner, client, sim) =>
+      client.once("middle", async () => {
+        const started = inner();
+        await sim.sleep(100);
+        await started;
+      }),
     "later, under a lock": (inner, client, sim) =>
       client.locks.request("a", async () => {
         const started = inner();
@@ -377,6 +383,30 @@ describe("while a once finishes at a close", () => {
       const late = client.once("late", async () => await prepared);
       await expectToTake(sim, closed, 5000);
       expect(await late).toEqual({ ran: true });
+    }),
+  );
+
+  test(
+    "a chain in which each once starts the next ends soon, and all that have begun are complete",
+    onOneNode(async (sim) => {
+      const client = sim.client();
+      const { closed } = await finishing(sim, client);
+      const calls: Promise<{ ran: boolean }>[] = [];
+      let begun = 0;
+      const page = (number: number): void => {
+        const call = client.once(`page/${number}`, async () => {
+          begun += 1;
+          await sim.sleep(400);
+          page(number + 1);
+          await sim.sleep(300);
+        });
+        calls.push(call.catch(() => ({ ran: false })));
+      };
+      page(0);
+      const startMs = sim.now;
+      await closed;
+      expect(sim.now - startMs).toBeLessThan(5500);
+      expect((await Promise.all(calls)).filter(({ ran }) => ran)).toHaveLength(begun);
     }),
   );
 
