@@ -59,6 +59,7 @@ test(
       expect(lines).toEqual([
         'graft_alarm{type="diverged",member="n3"} 1',
         `graft_diverged_index{member="n3"} ${firstIndex}`,
+        'graft_leader_changes_total{cause="diverged"} 0',
       ]);
     }
   },
