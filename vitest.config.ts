@@ -129,7 +129,7 @@ export default defineConfig(({ mode }) => ({
     slowTestThreshold: 10_000,
     expect: { poll: POLL },
     maxWorkers: availableParallelism(),
-    setupFiles: ["test/support/seed-properties.ts"],
+    setupFiles: ["test/support/measure-cpu.ts", "test/support/seed-properties.ts"],
     provide: { isSoak: mode === "soak" },
     // Only `npm run coverage` turns this on. It prints the summary by folder.
     coverage: {
