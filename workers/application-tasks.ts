@@ -8,7 +8,8 @@ import { type SimulateSettings, simulateSettings } from "../src/lab/simulator/ap
 import { type SeedOutcome, trySeed } from "../src/lab/simulator/application/search.ts";
 import { type Survey, surveyApplication } from "../src/lab/simulator/application/survey.ts";
 import { checkFunction } from "../src/lib/client/values/arguments.ts";
-import { reasonOf, textPropertyOf } from "../src/lib/errors.ts";
+import { reasonOf } from "../src/lib/errors.ts";
+import { textPropertyOf } from "../src/lib/thrown-value.ts";
 
 export interface ModuleTask {
   readonly file: string;

@@ -7,11 +7,12 @@ import type { FaultApi, LabEvent, LabWorkerData, ReplicaApi, TraceApi } from "..
 import { digestsOf } from "../src/lab/cluster/replica-digests.ts";
 import { sharedClockMs } from "../src/lab/dashboard/shared-clock.ts";
 import { FaultPorts } from "../src/lab/faults/fault-ports.ts";
-import { isInstanceOf, reasonOf, textPropertyOf } from "../src/lib/errors.ts";
+import { reasonOf } from "../src/lib/errors.ts";
 import { type NodeEnvironment, realEnvironment } from "../src/lib/node/environment.ts";
 import { serveNode } from "../src/lib/node/worker/serve-node.ts";
 import type { ComparedReplica } from "../src/lib/operations/diagnostics/divergence/compared-state.ts";
 import type { TraceObserver, Tracing } from "../src/lib/operations/diagnostics/trace/tracing.ts";
+import { isInstanceOf, textPropertyOf } from "../src/lib/thrown-value.ts";
 
 const MESSAGE_CHARACTERS_MAX = 1024;
 

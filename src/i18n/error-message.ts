@@ -3,7 +3,8 @@
  * error is labelled as such and includes its source location, because not every command has a flag that shows the
  * stack.
  */
-import { type ErrorCode, type ErrorValues, isGraftError, reasonOf, textPropertyOf } from "../lib/errors.ts";
+import { type ErrorCode, type ErrorValues, isGraftError, reasonOf } from "../lib/errors.ts";
+import { textPropertyOf } from "../lib/thrown-value.ts";
 import type { Language } from "./language.ts";
 import { CATALOGS, fill, type MessageKey, translatorFor } from "./messages.ts";
 import { quorumClause } from "./quorum-clause.ts";

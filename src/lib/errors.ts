@@ -1,3 +1,7 @@
+/** Defines GraftError and its codes, with the functions that build and recognize the common errors. */
+import { numberIfNumeric, SHOWN_CHARACTERS_MAX, shownValue, typeName } from "./given-value.ts";
+import { isError, orElse, propertyOf } from "./thrown-value.ts";
+
 /**
  * The codes of operating errors: failures that can happen without a bug. The codes are stable, so programs can test for
  * them. Each comment below gives the cause and the remedy.
@@ -391,113 +395,13 @@ export function invalidValue(key: string, why: string, details: ErrorValues = {}
   );
 }
 
-/** The limits that an application usually reaches through a leak, and what to look for. */
-const LEAKS = new Map([
-  ["leases", "clients that are never closed"],
-  ["holders", "locks that are never released"],
-  ["waiters", "requests that pile up behind a holder that is stuck"],
-  ["watchers", "watches, mirrors or observers that are never closed"],
-]);
-
-/** `namespace` is the one whose limit was reached. A limit of the whole cluster has none, and cannot be raised. */
-export function limitExceeded(limit: string, value: number, allowed: number, namespace?: string): GraftError {
-  const values = { limit, value, allowed };
-  if (limit === "memory") {
-    const message = `A node is short of memory, so the store cannot grow by ${value} bytes. Delete keys, or give the nodes more memory.`;
-    return new GraftError("LIMIT_EXCEEDED", message, values);
-  }
-  const excess = `The limit ${limit} allows ${allowed}, and the request needs ${value}.`;
-  if (namespace === undefined) return new GraftError("LIMIT_EXCEEDED", excess, values);
-  return new GraftError("LIMIT_EXCEEDED", `${excess} ${limitAdvice(limit, namespace)}`, { ...values, namespace });
-}
-
-function limitAdvice(limit: string, namespace: string): string {
-  const command = `graft limits set --namespace ${namespace} ${limit}=VALUE`;
-  const leak = LEAKS.get(limit);
-  if (leak === undefined) return `The operator can raise it with: ${command}`;
-  return `First look for a leak in the namespace ${namespace}, such as ${leak}. If there is none, the operator can raise the limit with: ${command}`;
-}
-
 /** A client that gets no answer cannot tell these causes apart, so its NO_LEADER names all of them. */
 export const NO_LEADER_CAUSES =
   "The cluster may be down or have another name, or a route between the NATS servers may be missing. Run graft status through each NATS server to tell which";
 
-/** An error message shows at most this many characters of a value. */
-const SHOWN_CHARACTERS_MAX = 400;
-const HIDDEN = "(hidden)";
-const SECRET_OPTION = /(^|\.)(pass|password|token)$/;
-/** Options to which a caller may pass a server address, with or without a scheme. */
-const ADDRESS_OPTION = /(^|\.)(options|nats|servers|connection)$/;
-/** An nkey seed, a JWT, a PEM block or a cluster key: the content of a file, passed where its path belongs. */
-const SECRET_CONTENT = /S[UAO][A-Z2-7]{56}|eyJ[\w-]{8,200}\.eyJ|-----BEGIN|^\s*[0-9a-fA-F]{64}/;
-const SERVER_URL = /\b(nats|tls|wss?|https?):\/\//i;
-
-/**
- * Returns a rejected value in a form that is safe to log. Objects and functions are named by their type, so none of the
- * caller's code runs and none of their content is shown. Strings lose their credentials and are cut to 400 characters.
- */
-export function shownValue(option: string, given: unknown): string | number {
-  if (given === undefined || given === null) return String(given);
-  if (SECRET_OPTION.test(option)) return HIDDEN;
-  if (typeof given === "number") return given;
-  if (typeof given === "function") return "a function";
-  if (typeof given === "object") return objectType(given);
-  const text = withoutSecrets(option, typeof given === "bigint" ? `${given}n` : String(given));
-  if (text.length <= SHOWN_CHARACTERS_MAX) return text;
-  return `${text.slice(0, SHOWN_CHARACTERS_MAX)}... (${text.length} characters)`;
-}
-
-function withoutSecrets(option: string, text: string): string {
-  if (SECRET_CONTENT.test(text)) return HIDDEN;
-  if (ADDRESS_OPTION.test(option)) return withoutCredentials(text);
-  const urlStart = text.search(SERVER_URL);
-  return urlStart < 0 ? text : text.slice(0, urlStart) + withoutCredentials(text.slice(urlStart));
-}
-
-/** Names only the type of a rejected value, such as "a string", for an option whose value may be a secret. */
-export function typeName(given: unknown): string {
-  if (given === undefined || given === null) return String(given);
-  return typeof given === "object" ? objectType(given) : `a ${typeof given}`;
-}
-
-function objectType(given: object): string {
-  try {
-    if (Array.isArray(given)) return "an array";
-    if (ArrayBuffer.isView(given)) return "a byte array";
-    return given instanceof Promise ? "a promise" : "an object";
-  } catch {
-    return "an object"; // A revoked proxy throws when it is inspected.
-  }
-}
-
 /** Reports whether a value can hold named options. Arrays, bytes and promises (a missing `await`) cannot. */
 export const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === "object" && value !== null && objectType(value) === "an object";
-
-/**
- * Returns an options argument that may be left out. `undefined`, `null` and `false` (from
- * `condition && { ... }`) mean no options.
- * @throws GraftError INVALID_OPTION for any other value that is not an object.
- */
-export function optionalOptions<T extends object>(option: string, given: T | undefined, allowed: string): Partial<T> {
-  const value: unknown = given;
-  if (value === undefined || value === null || value === false) return {};
-  if (!isRecord(value)) throw invalidOption(option, value, allowed);
-  return given ?? {};
-}
-
-/**
- * Converts a string that spells a number, such as the value of an environment variable. Other
- * values are returned unchanged.
- */
-export const numberIfNumeric = (value: unknown): unknown =>
-  typeof value === "string" && value.trim() !== "" && !Number.isNaN(Number(value)) ? Number(value) : value;
-
-/**
- * Removes the credentials from an address, even a malformed one. Everything before the last `@` goes, because a
- * password may contain `@`.
- */
-export const withoutCredentials = (address: string): string => address.replace(/^([a-z+]+:\/\/)?.*@/is, "$1");
+  typeof value === "object" && value !== null && typeName(value) === "an object";
 
 /**
  * Returns true if `error` is a GraftError. Like `instanceof`, it also recognizes one from another copy of this package.
@@ -512,40 +416,6 @@ export const withoutCredentials = (address: string): string => address.replace(/
  */
 export const isGraftError = (error: unknown): error is GraftError =>
   isError(error) && propertyOf(error, "name") === "GraftError" && "code" in error;
-
-// An application can throw anything, and even reading that value may throw: a copy of a DOMException has getters that
-// refuse it, and a revoked proxy refuses `instanceof`. The following functions accept every value, and never throw.
-
-function orElse<T>(fallback: T, read: () => T): T {
-  try {
-    return read();
-  } catch {
-    return fallback;
-  }
-}
-
-/** Works like `instanceof`, for any thrown value. */
-export const isInstanceOf = <T>(thrown: unknown, type: abstract new (...args: never[]) => T): thrown is T =>
-  orElse(false, () => thrown instanceof type);
-
-/** Jest runs a test in a context of its own, where the errors of Node's modules are not instances of `Error`. */
-const isError = (value: unknown): value is Error =>
-  orElse(false, () => value instanceof Error || Object.prototype.toString.call(value) === "[object Error]");
-
-/** Returns a property of any thrown value, or undefined if it cannot be read. */
-export const propertyOf = (thrown: unknown, name: string): unknown => orElse(undefined, () => Object(thrown)[name]);
-
-/** Returns a property of any thrown value, or undefined if it is not a string. */
-export function textPropertyOf(thrown: unknown, name: string): string | undefined {
-  const value = propertyOf(thrown, name);
-  return typeof value === "string" ? value : undefined;
-}
-
-/** Returns the `errors` of an AggregateError or a similar value. Other values have none. */
-export function aggregatedErrorsOf(thrown: unknown): unknown[] {
-  const errors = propertyOf(thrown, "errors");
-  return orElse([], () => (Array.isArray(errors) ? [...errors] : []));
-}
 
 /** Returns the message of any thrown value. */
 export const reasonOf = (error: unknown): string =>
@@ -566,33 +436,3 @@ export function causedError(code: ErrorCode, what: string, cause: unknown, value
 }
 
 export const clientClosed = (): GraftError => reasonError("CLIENT_CLOSED", "the client was closed");
-
-/** What exceeds a size limit. A transaction is named by the key of its largest value. */
-export type Oversized =
-  | { readonly what: "value" | "expectedValue" | "write" | "transaction"; readonly key: string }
-  | { readonly what: "electionValue"; readonly name: string }
-  | { readonly what: "command" | "query" | "request" };
-
-function describeOversized(oversized: Oversized): string {
-  switch (oversized.what) {
-    case "value":
-      return `the value for the key ${JSON.stringify(oversized.key)}`;
-    case "expectedValue":
-      return `the expected value for the key ${JSON.stringify(oversized.key)}`;
-    case "write":
-      return `the write of the key ${JSON.stringify(oversized.key)}, with its expected value,`;
-    case "transaction":
-      return `the transaction, whose largest value is for the key ${JSON.stringify(oversized.key)},`;
-    case "electionValue":
-      return `the value for the election ${JSON.stringify(oversized.name)}`;
-    case "request":
-      return "the request to the NATS server";
-    default:
-      return `the ${oversized.what}`;
-  }
-}
-
-export function tooLarge(oversized: Oversized, bytes: number, allowedBytes: number): GraftError {
-  const message = `${describeOversized(oversized)} has ${bytes} bytes, but at most ${allowedBytes} are allowed`;
-  return new GraftError("TOO_LARGE", message, { ...oversized, bytes, allowedBytes });
-}

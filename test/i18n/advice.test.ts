@@ -3,7 +3,8 @@ import { expect, test } from "vitest";
 import { failureMessage } from "../../src/i18n/error-message.ts";
 import { LANGUAGES } from "../../src/i18n/language.ts";
 import { CATALOGS } from "../../src/i18n/messages.ts";
-import { GraftError, limitExceeded } from "../../src/lib/errors.ts";
+import { GraftError } from "../../src/lib/errors.ts";
+import { limitExceeded } from "../../src/lib/limit-errors.ts";
 import { folderLost, logDamaged } from "../../src/lib/storage/storage-errors.ts";
 
 /** The library's message, and the commands' message in English and in Chinese. */

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { codeOf, GraftError, invalidOption, isGraftError, reasonOf, withoutCredentials } from "../../src/lib/errors.ts";
+import { codeOf, GraftError, invalidOption, isGraftError, reasonOf } from "../../src/lib/errors.ts";
+import { withoutCredentials } from "../../src/lib/given-value.ts";
 import { UNREADABLE } from "../support/thrown-values.ts";
 
 test.each([

@@ -7,7 +7,21 @@ const within = (path: string, ...places: string[]) => places.some((place) => pat
 const lib = (...names: string[]) => names.map((name) => `src/lib/${name}`);
 
 /** The layers of src/lib, from the highest to the lowest. */
-const LAYERS = ["node", "operations", "client", "storage", "store", "nats", "wire", "platform", "raft", "errors.ts"];
+const LAYERS = [
+  "node",
+  "operations",
+  "client",
+  "storage",
+  "store",
+  "nats",
+  "wire",
+  "platform",
+  "raft",
+  "limit-errors.ts",
+  "errors.ts",
+  "given-value.ts",
+  "thrown-value.ts",
+];
 
 const layerOf = (path: string) => LAYERS.indexOf(path.split("/")[2] ?? "");
 

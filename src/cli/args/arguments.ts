@@ -10,7 +10,7 @@ import { parseArgs } from "node:util";
 import { environmentLanguage, type Language } from "../../i18n/language.ts";
 import { parseLanguageTag } from "../../i18n/language-tag.ts";
 import { suggest } from "../../i18n/suggest.ts";
-import { withoutCredentials } from "../../lib/errors.ts";
+import { withoutCredentials } from "../../lib/given-value.ts";
 import { DEFAULT_TIMING, type Timing, timingProblem } from "../../lib/raft/core/types.ts";
 import { isShortVersionOption, normalizeArguments } from "./command-line.ts";
 import { parseTimeoutRange, parseWaitMs, parseWholeNumber } from "./duration.ts";

@@ -6,7 +6,7 @@
 import { type PlainKey, type Text, type Translate, translateText } from "../../i18n/messages.ts";
 import type { Synonyms } from "../../i18n/suggest.ts";
 import { clipText, printable } from "../../i18n/text-width.ts";
-import { shownValue } from "../../lib/errors.ts";
+import { shownValue } from "../../lib/given-value.ts";
 import { type Flag, PROGRAM } from "./flags.ts";
 import type { NatsFlagName } from "./nats-flags.ts";
 

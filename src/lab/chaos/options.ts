@@ -1,6 +1,7 @@
 /** The options of `runChaos`. They are checked before a client connects or a fault begins. */
 
-import { invalidOption, isRecord, numberIfNumeric } from "../../lib/errors.ts";
+import { invalidOption, isRecord } from "../../lib/errors.ts";
+import { numberIfNumeric } from "../../lib/given-value.ts";
 import { parseDuration } from "../../lib/platform/timer-duration.ts";
 import { checkOptionNames } from "../../lib/platform/unknown-options.ts";
 import { CHAOS_LEVELS, type ChaosLevel } from "./plan.ts";

@@ -10,7 +10,7 @@ import { LANGUAGES } from "../../i18n/language.ts";
 import { type ConnectOptions, connectWith } from "../../lib/client/connect.ts";
 import { Graft, graftDepsOver } from "../../lib/client/graft.ts";
 import { checkFunction } from "../../lib/client/values/arguments.ts";
-import { GraftError, invalidOption, optionalOptions } from "../../lib/errors.ts";
+import { GraftError, invalidOption } from "../../lib/errors.ts";
 import type { NatsAccess } from "../../lib/nats/security.ts";
 import { preferencesOf } from "../../lib/node/options.ts";
 import { toStderr } from "../../lib/node/stderr-log.ts";
@@ -20,6 +20,7 @@ import { isFirstPreVote } from "../../lib/operations/diagnostics/first-pre-vote.
 import type { Why } from "../../lib/operations/diagnostics/leader-change/explain.ts";
 import { within } from "../../lib/platform/deadline.ts";
 import { callIsolated } from "../../lib/platform/isolated-callback.ts";
+import { optionalOptions } from "../../lib/platform/optional-options.ts";
 import { closedForCaller } from "../../lib/platform/running-jobs.ts";
 import { checkAbortSignals } from "../../lib/platform/signals.ts";
 import { checkOptionNames, warnOfIgnored } from "../../lib/platform/unknown-options.ts";

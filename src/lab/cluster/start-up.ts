@@ -4,7 +4,7 @@
  * No node starts before all are known to belong to one cluster, and a non-member never starts.
  */
 import { randomBytes } from "node:crypto";
-import { withoutCredentials } from "../../lib/errors.ts";
+import { withoutCredentials } from "../../lib/given-value.ts";
 import { warnOfIneffectiveOptions } from "../../lib/node/ineffective-options.ts";
 import { jsonLog } from "../../lib/node/json-log.ts";
 import { toStderr } from "../../lib/node/stderr-log.ts";

@@ -3,7 +3,8 @@
  * file system, clock and connection change.
  */
 
-import { GraftError, withoutCredentials } from "../../lib/errors.ts";
+import { GraftError } from "../../lib/errors.ts";
+import { withoutCredentials } from "../../lib/given-value.ts";
 import type { NatsLink } from "../../lib/nats/link.ts";
 import type { NodeId } from "../../lib/raft/core/types.ts";
 import type { Clock, WallClock } from "../../lib/raft/ports/clock.ts";

@@ -3,7 +3,8 @@
  * checked when they are read.
  */
 
-import { type GraftError, invalidOption, isRecord, numberIfNumeric, typeName } from "../errors.ts";
+import { type GraftError, invalidOption, isRecord } from "../errors.ts";
+import { numberIfNumeric, typeName } from "../given-value.ts";
 import { warnOfUnknown } from "../platform/unknown-options.ts";
 import { WAIT_MS_MAX } from "../raft/core/types.ts";
 import { checkConnection } from "./clients.ts";

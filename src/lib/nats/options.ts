@@ -4,7 +4,8 @@
  * Credentials go only to the server. A server URL may contain credentials (`nats://user:pass@host`), so this file
  * removes them before the URL can reach an error message or a log.
  */
-import { type GraftError, invalidOption, withoutCredentials } from "../errors.ts";
+import { type GraftError, invalidOption } from "../errors.ts";
+import { withoutCredentials } from "../given-value.ts";
 import type { NatsAccess } from "./security.ts";
 
 export interface NatsOptions extends NatsAccess {

@@ -7,7 +7,8 @@ import { createRequire } from "node:module";
 import { isAbsolute, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { isMainThread } from "node:worker_threads";
-import { codeOf, isInstanceOf } from "../errors.ts";
+import { codeOf } from "../errors.ts";
+import { isInstanceOf } from "../thrown-value.ts";
 
 export const isTypeScript = (url: string): boolean => /\.[cm]?tsx?([?#].*)?$/.test(url);
 

@@ -4,7 +4,9 @@
  * The text is logged, and stored where all clients can read it. So it holds only messages: the other fields of an
  * object may be a token or a stored value, and so may its `toString()`, as that of a URL or a Buffer is.
  */
-import { isInstanceOf, propertyOf, reasonOf, textPropertyOf } from "../errors.ts";
+
+import { reasonOf } from "../errors.ts";
+import { isInstanceOf, propertyOf, textPropertyOf } from "../thrown-value.ts";
 
 /** The most fields of an object, or items of a list, that a text shows. */
 const PARTS_MAX = 20;

@@ -1,5 +1,6 @@
 /** Makes a timeout say what it waited for, in which cluster, and what was last in the way. */
-import { type ErrorCode, GraftError, isGraftError, propertyOf, reasonOf } from "../errors.ts";
+import { type ErrorCode, GraftError, isGraftError, reasonOf } from "../errors.ts";
+import { propertyOf } from "../thrown-value.ts";
 
 /** Any number of calls may share a signal. */
 const EXPLANATIONS_MAX = 3;

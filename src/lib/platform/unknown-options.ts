@@ -2,7 +2,8 @@
  * Deals with options that a call does not know. None is dropped silently: it is refused if the result would not be what
  * the caller asked for, and otherwise causes a warning, because a program may pass a larger configuration object.
  */
-import { type ErrorValues, GraftError, invalidOption, isRecord, shownValue } from "../errors.ts";
+import { type ErrorValues, GraftError, invalidOption, isRecord } from "../errors.ts";
+import { shownValue } from "../given-value.ts";
 import { editDistance } from "./edit-distance.ts";
 import { emitWarning } from "./stderr.ts";
 

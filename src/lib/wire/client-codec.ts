@@ -7,7 +7,8 @@
  */
 
 import { types } from "node:util";
-import { invalidOption, tooLarge } from "../errors.ts";
+import { invalidOption } from "../errors.ts";
+import { tooLarge } from "../limit-errors.ts";
 import type { ClientErrorCode, ClientRequest, ClientResponse } from "../raft/ports/client-listener.ts";
 import type { LifetimeRule } from "../raft/ports/lifetime-rule.ts";
 import { boundsProblem } from "./bounds.ts";

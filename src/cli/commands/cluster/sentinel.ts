@@ -15,7 +15,7 @@ import {
   type WatchStats,
   watchCluster,
 } from "../../../lab/checkers/sentinel/watch.ts";
-import { withoutCredentials } from "../../../lib/errors.ts";
+import { withoutCredentials } from "../../../lib/given-value.ts";
 import { clusterNameOf, fileName, optionalFlag, parseOneOf, required } from "../../args/arguments.ts";
 import { parseDuration } from "../../args/duration.ts";
 import { PROGRAM, sharedFlags, valueFlag } from "../../args/flags.ts";

@@ -4,7 +4,7 @@
  * The writes are not one transaction. If the cluster fails or the user stops the command, the command says how many
  * keys were written, and running it again completes the import.
  */
-import { limitExceeded } from "../../../lib/errors.ts";
+import { limitExceeded } from "../../../lib/limit-errors.ts";
 import type { Input } from "../../../lib/platform/input.ts";
 import { byteStringOf } from "../../../lib/store/keys/bytes.ts";
 import { storedBytes } from "../../../lib/store/keys/state-machine.ts";

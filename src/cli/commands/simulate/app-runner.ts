@@ -10,7 +10,8 @@ import type { Language } from "../../../i18n/language.ts";
 import { applicationTranslator } from "../../../lab/simulator/application/story.ts";
 import { emptyTally } from "../../../lab/simulator/application/tally.ts";
 import { simulationPool } from "../../../lab/simulator/search/pool.ts";
-import { codeOf, isInstanceOf, reasonOf } from "../../../lib/errors.ts";
+import { codeOf, reasonOf } from "../../../lib/errors.ts";
+import { isInstanceOf } from "../../../lib/thrown-value.ts";
 
 export interface AppRunner extends Required<ModuleTask["range"]> {
   readonly isInMainThread: boolean;

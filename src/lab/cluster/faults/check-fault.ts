@@ -1,7 +1,8 @@
 /** Validates a fault before it is injected, so that a refused fault changes nothing. */
 
-import { GraftError, invalidOption, isRecord, optionalOptions } from "../../../lib/errors.ts";
+import { GraftError, invalidOption, isRecord } from "../../../lib/errors.ts";
 import { unknownNode } from "../../../lib/node/worker/node-handle.ts";
+import { optionalOptions } from "../../../lib/platform/optional-options.ts";
 import { DURATION_MS_MAX } from "../../../lib/platform/timer-duration.ts";
 import { checkOptionNames } from "../../../lib/platform/unknown-options.ts";
 import { DRIFT_MAX, type NodeId } from "../../../lib/raft/core/types.ts";

@@ -1,7 +1,8 @@
 /** Convenience methods for injecting faults. Each one is a shorthand for `Cluster.inject`. */
 
-import { invalidOption, isRecord, optionalOptions } from "../../../lib/errors.ts";
+import { invalidOption, isRecord } from "../../../lib/errors.ts";
 import { type DurationRange, parseDurationRange } from "../../../lib/platform/duration.ts";
+import { optionalOptions } from "../../../lib/platform/optional-options.ts";
 import { parseDuration } from "../../../lib/platform/timer-duration.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { InjectOptions } from "../../faults/active-fault.ts";

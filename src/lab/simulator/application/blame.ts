@@ -1,8 +1,9 @@
 /** Sorts an application's errors into those that a fault explains and those that show a mistake. */
 import { stripVTControlCharacters } from "node:util";
 import { hasCode } from "../../../lib/client/calls/store-access.ts";
-import { aggregatedErrorsOf, isGraftError, propertyOf, textPropertyOf } from "../../../lib/errors.ts";
+import { isGraftError } from "../../../lib/errors.ts";
 import { thrownText } from "../../../lib/platform/thrown-text.ts";
+import { aggregatedErrorsOf, propertyOf, textPropertyOf } from "../../../lib/thrown-value.ts";
 import { isExplainedByFaults } from "../../workload/activity.ts";
 import { isObject } from "./objects.ts";
 

@@ -1,6 +1,7 @@
 /** Searches the seeds of an application for a failure, and reduces that failure to the faults that it needs. */
-import { GraftError, propertyOf, reasonOf, textPropertyOf } from "../../../lib/errors.ts";
+import { GraftError, reasonOf } from "../../../lib/errors.ts";
 import { emitWarning } from "../../../lib/platform/stderr.ts";
+import { propertyOf, textPropertyOf } from "../../../lib/thrown-value.ts";
 import { fewerFaults } from "../search/shrink.ts";
 import { errorLineOf } from "./blame.ts";
 import { withCrashTotals } from "./crash-totals.ts";

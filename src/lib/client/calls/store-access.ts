@@ -6,13 +6,11 @@ import {
   invalidOption,
   invalidValue,
   isGraftError,
-  limitExceeded,
-  numberIfNumeric,
-  type Oversized,
   reasonError,
   reasonOf,
-  tooLarge,
 } from "../../errors.ts";
+import { numberIfNumeric } from "../../given-value.ts";
+import { limitExceeded, type Oversized, tooLarge } from "../../limit-errors.ts";
 import { abortable, abortablePause } from "../../platform/signals.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { LifetimeRule } from "../../raft/ports/lifetime-rule.ts";

@@ -2,7 +2,8 @@
  * Recognizes work that has only described its task. An Observable or a generator does nothing until somebody consumes
  * it, so a tick or a `once` that returns one must not be recorded as complete.
  */
-import { invalidOption, propertyOf } from "../../errors.ts";
+import { invalidOption } from "../../errors.ts";
+import { propertyOf } from "../../thrown-value.ts";
 
 const FROM_OBSERVABLE = "a function that returns a promise of its task, such as lastValueFrom(observable)";
 const FROM_GENERATOR = "a function that returns a promise of its task, such as an async function that loops over it";

@@ -1,8 +1,10 @@
 /** Turns errors and log lines into plain text, for records and for an application that has no logger. */
-import { aggregatedErrorsOf, isInstanceOf, propertyOf, reasonOf, textPropertyOf } from "../../errors.ts";
+
+import { reasonOf } from "../../errors.ts";
 import { emitWarning } from "../../platform/stderr.ts";
 import { causeText, thrownText } from "../../platform/thrown-text.ts";
 import type { Logger } from "../../raft/ports/log.ts";
+import { aggregatedErrorsOf, isInstanceOf, propertyOf, textPropertyOf } from "../../thrown-value.ts";
 
 const ERROR_CHARACTERS_MAX = 500;
 const CAUSES_MAX = 5;

@@ -3,7 +3,8 @@
  * Clients use the real clock and `Math.random`, unless the simulator passes its own.
  */
 
-import { invalidOption, typeName } from "../../errors.ts";
+import { invalidOption } from "../../errors.ts";
+import { typeName } from "../../given-value.ts";
 import { connectNats, type NatsOptions } from "../../nats/connection.ts";
 import type { NatsLink } from "../../nats/link.ts";
 import { NATS_ACCESS_OPTIONS } from "../../nats/option-checks.ts";

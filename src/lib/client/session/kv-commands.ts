@@ -1,5 +1,6 @@
 /** Builds the commands of the compact format from a caller's arguments, and reads their results. */
-import { invalidOption, limitExceeded, reasonError, tooLarge } from "../../errors.ts";
+import { invalidOption, reasonError } from "../../errors.ts";
+import { limitExceeded, tooLarge } from "../../limit-errors.ts";
 import { checkedStoreOptions } from "../../platform/unknown-options.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { textOf } from "../../store/keys/bytes.ts";

@@ -23,7 +23,7 @@
  */
 
 import type { GraftError } from "../../errors.ts";
-import { tooLarge } from "../../errors.ts";
+import { tooLarge } from "../../limit-errors.ts";
 import { natsRefused, refusedInNamespace } from "../../nats/errors.ts";
 import type { LinkFrame, LinkSubscription, NatsLink } from "../../nats/link.ts";
 import { directSubject, eventSender, reads, subscriptionToEvents, whoListens } from "../../nats/subjects.ts";

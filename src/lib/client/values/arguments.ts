@@ -1,5 +1,6 @@
 /** Checks the arguments of the coordination client at run time, for JavaScript callers. */
-import { invalidOption, optionalOptions } from "../../errors.ts";
+import { invalidOption } from "../../errors.ts";
+import { optionalOptions } from "../../platform/optional-options.ts";
 import { unknownField, withoutTimeouts } from "../../platform/unknown-options.ts";
 import { checkedKey } from "./kv-arguments.ts";
 

@@ -4,7 +4,8 @@
  */
 
 import { types } from "node:util";
-import { invalidOption, type Oversized, tooLarge } from "../../errors.ts";
+import { invalidOption } from "../../errors.ts";
+import { type Oversized, tooLarge } from "../../limit-errors.ts";
 import { checkOptionNames } from "../../platform/unknown-options.ts";
 import { type ByteString, byteStringOf, textOf } from "../../store/keys/bytes.ts";
 import { type Expectation, KEY_BYTES_MAX, VALUE_BYTES_MAX } from "../../store/keys/format.ts";

@@ -3,8 +3,9 @@
  * Standard Schema does not describe the fields, but a schema that knows a name holds it somewhere. A name that is not
  * found counts as data.
  */
-import { propertyOf } from "../../errors.ts";
+
 import type { InputSchema } from "../../store/machine/definition.ts";
+import { propertyOf } from "../../thrown-value.ts";
 
 /** The most objects of a schema that are searched. The getters of a recursive schema may create them without end. */
 const OBJECTS_MAX = 20_000;

@@ -7,7 +7,8 @@
 
 import { randomBytes, randomInt } from "node:crypto";
 import { resolve } from "node:path";
-import { type GraftError, invalidOption, numberIfNumeric, optionalOptions } from "../../errors.ts";
+import { type GraftError, invalidOption } from "../../errors.ts";
+import { numberIfNumeric } from "../../given-value.ts";
 import { adoptNats, connectNats } from "../../nats/connection.ts";
 import { securityFor } from "../../nats/credentials.ts";
 import { checkNatsOption, warnOfUnknownNats } from "../../nats/option-checks.ts";
@@ -15,6 +16,7 @@ import type { NatsOptions } from "../../nats/options.ts";
 import type { NatsSecurity } from "../../nats/security.ts";
 import { nodeErrorCopy } from "../../platform/error-copy.ts";
 import { type Listener, Listeners, type ListenersOf, listenersFor } from "../../platform/listeners.ts";
+import { optionalOptions } from "../../platform/optional-options.ts";
 import { realClock } from "../../platform/real-clock.ts";
 import { emitWarning } from "../../platform/stderr.ts";
 import { warnOfUnknown } from "../../platform/unknown-options.ts";

@@ -9,7 +9,7 @@
  */
 
 import { join, resolve } from "node:path";
-import { causedError, GraftError, isGraftError, optionalOptions } from "../../errors.ts";
+import { causedError, GraftError, isGraftError } from "../../errors.ts";
 import {
   checkPath,
   checkProgressOptions,
@@ -18,6 +18,7 @@ import {
   withProgress,
 } from "../../operations/backup/arguments.ts";
 import { type FolderInfo, folderInfo } from "../../operations/backup/verify.ts";
+import { optionalOptions } from "../../platform/optional-options.ts";
 import { checkOptionNames } from "../../platform/unknown-options.ts";
 import { sameMember } from "../../raft/core/types.ts";
 import { CheckedStateMachine } from "../../raft/driver/apply/checked-state-machine.ts";

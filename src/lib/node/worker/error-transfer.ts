@@ -3,7 +3,8 @@
  * the cause, and the class, code and values of a GraftError.
  */
 import { transferHandlers } from "comlink";
-import { GraftError, isGraftError, isInstanceOf, propertyOf, reasonOf, textPropertyOf } from "../../errors.ts";
+import { GraftError, isGraftError, reasonOf } from "../../errors.ts";
+import { isInstanceOf, propertyOf, textPropertyOf } from "../../thrown-value.ts";
 import type { PlainError } from "./protocol.ts";
 
 interface WireError {

@@ -5,7 +5,8 @@
  * never hangs.
  */
 
-import { GraftError, shownValue } from "../../errors.ts";
+import { GraftError } from "../../errors.ts";
+import { shownValue } from "../../given-value.ts";
 import type { NodeSample } from "../../operations/probes/sample.ts";
 import { within } from "../../platform/deadline.ts";
 import { closedForCaller, type RunningJob } from "../../platform/running-jobs.ts";

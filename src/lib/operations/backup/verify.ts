@@ -2,9 +2,10 @@
 
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { GraftError, optionalOptions } from "../../errors.ts";
+import { GraftError } from "../../errors.ts";
 import type { InputSource } from "../../platform/input.ts";
 import { nameOf } from "../../platform/named-stream.ts";
+import { optionalOptions } from "../../platform/optional-options.ts";
 import { checkOptionNames } from "../../platform/unknown-options.ts";
 import { configurationOfVoters, type NodeId } from "../../raft/core/types.ts";
 import { isFolderLocked } from "../../storage/folder-lock.ts";

@@ -5,7 +5,8 @@
  * - A list holds every change that was acknowledged before it was requested, because it follows a linearizable read.
  * - The node encodes each command itself, so a request can log nothing but the four commands of the operator.
  */
-import { GraftError, invalidOption, limitExceeded, reasonError } from "../../errors.ts";
+import { GraftError, invalidOption, reasonError } from "../../errors.ts";
+import { limitExceeded } from "../../limit-errors.ts";
 import type { ClientResponse, Respond } from "../../raft/ports/client-listener.ts";
 import type { OperatorHost } from "../../raft/ports/store.ts";
 import type { StoredLease } from "../../store/leases.ts";

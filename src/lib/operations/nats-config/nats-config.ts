@@ -1,5 +1,6 @@
 /** Works out the users of a NATS server for a cluster's nodes, clients and operator. It does no I/O. */
-import { invalidOption, isRecord, optionalOptions } from "../../errors.ts";
+import { invalidOption, isRecord } from "../../errors.ts";
+import { optionalOptions } from "../../platform/optional-options.ts";
 import { checkedStoreOptions } from "../../platform/unknown-options.ts";
 import { isName } from "../../wire/names.ts";
 import { clientPermissions, type NatsPermissions, nodePermissions, operatorPermissions } from "./permissions.ts";

@@ -1,7 +1,8 @@
 /** A schedule's keys are written one by one if the limit `transactionOperations` does not allow one transaction. */
 import { expect, test } from "vitest";
 import { ScheduleRecord } from "../../../../src/lib/client/jobs/schedules/record.ts";
-import { GraftError, limitExceeded } from "../../../../src/lib/errors.ts";
+import { GraftError } from "../../../../src/lib/errors.ts";
+import { limitExceeded } from "../../../../src/lib/limit-errors.ts";
 
 test.each([
   [0, "NO_LEADER"],

@@ -11,10 +11,11 @@
  *   abort, because the abort can end the process: a promise that the work has left behind may reject unhandled. An
  *   unrecorded failure would then look like a crash, and the tick would be repeated.
  */
-import { GraftError, isInstanceOf } from "../../../errors.ts";
+import { GraftError } from "../../../errors.ts";
 import { workFailure } from "../../../platform/running-jobs.ts";
 import { abortable, unlessAborted } from "../../../platform/signals.ts";
 import type { Timer } from "../../../raft/ports/clock.ts";
+import { isInstanceOf } from "../../../thrown-value.ts";
 import type { ClientClaim } from "../../claims/claim.ts";
 import { checkNotLazy } from "../../claims/lazy-result.ts";
 import { type Grant, type RunningWork, withSignal } from "../../claims/work.ts";
