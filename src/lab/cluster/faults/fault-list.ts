@@ -18,6 +18,8 @@ export interface FaultListener {
   onUnlisted(active: ActiveFault, isHidden: boolean): void;
 }
 
+export type FaultTest = (fault: Fault<NodeId>) => boolean;
+
 export class FaultList {
   readonly #listener: FaultListener;
   readonly #active = new Map<number, ActiveFault>();
@@ -40,6 +42,11 @@ export class FaultList {
   /** The faults that are in effect. */
   get listed(): readonly ActiveFault[] {
     return this.all.filter((active) => this.#isListed(active));
+  }
+
+  /** Includes the hidden faults. */
+  matching(which: FaultTest): readonly ActiveFault[] {
+    return this.all.filter(({ fault }) => which(fault));
   }
 
   has({ id }: ActiveFault): boolean {

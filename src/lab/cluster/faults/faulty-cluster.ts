@@ -76,6 +76,12 @@ export interface FaultyCluster extends FaultListener {
   onStaysDown(id: NodeId, error: unknown): void;
 }
 
+/** Returns null if the node has been removed. */
+export const faultyNodeOrNull = (
+  cluster: Pick<FaultyCluster, "nodeIds" | "faultyNode">,
+  id: NodeId,
+): FaultyNode | null => (cluster.nodeIds.includes(id) ? cluster.faultyNode(id) : null);
+
 /** The subset of a cluster that faults need. */
 interface Nodes {
   readonly nodeIds: readonly NodeId[];
