@@ -11,7 +11,7 @@ import type { ScenarioAnswer, ScenarioNode } from "../scenario/backend.ts";
 import type { ClientView } from "../scenario/clients/named-client.ts";
 import type { ExpectedToken, SyntaxProblem } from "../scenario/language/cursor.ts";
 import { STATEMENT_KEYWORDS } from "../scenario/language/parse.ts";
-import type { ActualState, ScenarioFailure } from "../scenario/play.ts";
+import type { ActualState, ScenarioFailure } from "../scenario/result.ts";
 import type { ScenarioWarning } from "../scenario/warnings.ts";
 
 const EXPECTED_MAX = 12;

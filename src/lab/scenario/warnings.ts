@@ -27,6 +27,9 @@ export type Unchecked =
 
 export type ScenarioWarning = SourceLine & Unchecked;
 
+/** Reports what the current line has left unchecked. */
+export type OnUnchecked = (unchecked: Unchecked) => void;
+
 /** Returns the warnings that do not depend on how the scenario runs. */
 export function warningsOfText(scenario: Scenario): ScenarioWarning[] {
   const ofClauses = scenario.statements.flatMap(({ line, text, action }) => {

@@ -17,7 +17,8 @@ import { failureText, parseProblemText, warningText } from "../../../lab/console
 import { ParseError } from "../../../lab/scenario/language/cursor.ts";
 import { parseScenario } from "../../../lab/scenario/language/parse.ts";
 import type { Scenario, Statement } from "../../../lab/scenario/language/syntax.ts";
-import { type ScenarioResult, unfitFor } from "../../../lab/scenario/play.ts";
+import { unfitFor } from "../../../lab/scenario/play.ts";
+import type { ScenarioResult } from "../../../lab/scenario/result.ts";
 import { type ErrorCode, isGraftError, reasonOf } from "../../../lib/errors.ts";
 import { readCommentedFile } from "../../../lib/platform/text-file.ts";
 import { fileName, optionalFlag, wholeNumber } from "../../args/arguments.ts";

@@ -8,7 +8,7 @@ import type { ScenarioReplay } from "../../../lab/dashboard/replay/format.ts";
 import { recordReplay } from "../../../lab/dashboard/replay/record.ts";
 import { REPLAY_EVENTS_MAX } from "../../../lab/dashboard/replay/recorder.ts";
 import type { Scenario } from "../../../lab/scenario/language/syntax.ts";
-import type { ScenarioFailure } from "../../../lab/scenario/play.ts";
+import type { ScenarioFailure } from "../../../lab/scenario/result.ts";
 import type { ScenarioOptions, ScenarioVerdict } from "../../../lab/simulator/scenario/backend.ts";
 
 export class ReplayCollector {

@@ -1,7 +1,7 @@
 /** Plays a scenario in the simulator, and turns the run into a replay with one step for each caption. */
 import type { Language } from "../../../i18n/language.ts";
 import type { Scenario } from "../../scenario/language/syntax.ts";
-import type { ScenarioFailure } from "../../scenario/play.ts";
+import type { ScenarioFailure } from "../../scenario/result.ts";
 import { latencyOf } from "../../simulator/environment/link-conditions.ts";
 import { type ScenarioOptions, type ScenarioVerdict, simulateScenario } from "../../simulator/scenario/backend.ts";
 import { type Caption, narrationOf } from "./captions.ts";

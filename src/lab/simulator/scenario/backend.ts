@@ -6,8 +6,9 @@
 import type { Fault } from "../../faults/fault.ts";
 import type { Backend, ClusterView, Finding, ScenarioAnswer, ScenarioRequest } from "../../scenario/backend.ts";
 import type { Scenario } from "../../scenario/language/syntax.ts";
-import { failedWith, type PlayHandlers, play, type ScenarioFailure, type ScenarioResult } from "../../scenario/play.ts";
+import { type PlayHandlers, play } from "../../scenario/play.ts";
 import { dispatchRequest } from "../../scenario/requests.ts";
+import { failedWith, type ScenarioFailure, type ScenarioResult } from "../../scenario/result.ts";
 import { loadKeysIn } from "../../scenario/write-history.ts";
 import type { ClientHost } from "../../workload/clients/process.ts";
 import { forbidNondeterminism } from "../environment/determinism-guard.ts";
