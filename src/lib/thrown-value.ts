@@ -29,9 +29,3 @@ export function textPropertyOf(thrown: unknown, name: string): string | undefine
   const value = propertyOf(thrown, name);
   return typeof value === "string" ? value : undefined;
 }
-
-/** Returns the `errors` of an AggregateError or a similar value. Other values have none. */
-export function aggregatedErrorsOf(thrown: unknown): unknown[] {
-  const errors = propertyOf(thrown, "errors");
-  return orElse([], () => (Array.isArray(errors) ? [...errors] : []));
-}

@@ -11,6 +11,9 @@ import { isInstanceOf, propertyOf, textPropertyOf } from "../thrown-value.ts";
 /** The most fields of an object, or items of a list, that a text shows. */
 const PARTS_MAX = 20;
 
+/** The fields in which HTTP libraries give the status of a response. They are safe to show if they hold a number. */
+export const STATUS_FIELDS: readonly string[] = ["status", "statusCode"];
+
 /**
  * Returns the `message` of a thrown value. Some libraries throw a plain object without one, which then shows its
  * `code`, its HTTP status, the message of its `error`, and the names of its other fields, as in
@@ -60,7 +63,7 @@ function itemText(item: unknown, code: string | number | undefined): string {
 function safeText(name: string, value: unknown): string | undefined {
   if (name === "error" && typeof value === "string") return value;
   if (name === "error" || isInstanceOf(value, Error)) return textPropertyOf(value, "message");
-  const isStatus = (name === "status" || name === "statusCode") && typeof value === "number";
+  const isStatus = STATUS_FIELDS.includes(name) && typeof value === "number";
   return isStatus ? String(value) : undefined;
 }
 

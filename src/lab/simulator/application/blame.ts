@@ -2,8 +2,9 @@
 import { stripVTControlCharacters } from "node:util";
 import { hasCode } from "../../../lib/client/calls/store-access.ts";
 import { isGraftError } from "../../../lib/errors.ts";
+import { causesOf } from "../../../lib/platform/error-causes.ts";
 import { thrownText } from "../../../lib/platform/thrown-text.ts";
-import { aggregatedErrorsOf, propertyOf, textPropertyOf } from "../../../lib/thrown-value.ts";
+import { propertyOf, textPropertyOf } from "../../../lib/thrown-value.ts";
 import { isExplainedByFaults } from "../../workload/activity.ts";
 import { isObject } from "./objects.ts";
 
@@ -18,7 +19,7 @@ const ERROR_LENGTH_MAX = 400;
 
 const nameOf = (error: unknown): string | undefined => textPropertyOf(error, "name");
 
-const wrappedIn = (error: unknown): unknown[] => [propertyOf(error, "cause"), ...aggregatedErrorsOf(error)];
+const wrappedIn = (error: unknown): unknown[] => causesOf(error).map(({ value }) => value);
 
 export const errorNameOf = (error: unknown): string => (isGraftError(error) ? error.code : String(nameOf(error)));
 
@@ -33,9 +34,11 @@ export const errorLineOf = (message: string): string =>
 export function isInterruption(error: unknown, depth = 0): boolean {
   if (depth > CAUSE_DEPTH_MAX || hasCode(error, "FEATURE_NOT_ENABLED")) return false;
   if (isExplainedByFaults(error) || INTERRUPTIONS.test(nameOf(error) ?? "")) return true;
-  const errors = aggregatedErrorsOf(error);
-  const wrapped = errors.length > 0 ? errors : [propertyOf(error, "cause")];
-  return wrapped.every((one) => isInterruption(one, depth + 1));
+  const causes = causesOf(error);
+  // An error that combines several errors is judged by those, and not by its own `cause`.
+  const combined = causes.filter(({ field }) => field !== "cause");
+  const wrapped = combined.length > 0 ? combined : causes;
+  return wrapped.length > 0 && wrapped.every(({ value }) => isInterruption(value, depth + 1));
 }
 
 /** Jest's failed expectations have no name of their own. */

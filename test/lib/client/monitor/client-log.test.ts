@@ -1,9 +1,10 @@
 /** What different loggers make of an error in the client's log. */
 import { inspect } from "node:util";
 import { pino } from "pino";
-import { expect, test, vi } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { ClientLog } from "../../../../src/lib/client/monitor/client-log.ts";
 import { errorText, WARNINGS } from "../../../../src/lib/client/monitor/log-text.ts";
+import { invalidValue } from "../../../../src/lib/errors.ts";
 import type { Logger } from "../../../../src/lib/raft/ports/log.ts";
 import { SECRET, UNREADABLE, WITH_SECRET } from "../../../support/thrown-values.ts";
 import { VirtualClock } from "../../../support/virtual-clock.ts";
@@ -42,7 +43,42 @@ test.each([
   ["an instance of a class", new URL("https://example.org"), "URL {}"],
 ])("the text of %s says what was thrown", (_, thrown, text) => expect(errorText(thrown)).toBe(text));
 
-test.each(WITH_SECRET)("no logger and no warning gets the secret in %s", (_, err) => {
+/** Like a VError, it keeps its cause behind a method. */
+const wrapping = (wrapped: unknown): Error =>
+  Object.assign(Object.create(VERROR_PROTOTYPE), { message: "failed", stack: "VError: failed", wrapped });
+
+const VERROR_PROTOTYPE = Object.assign(Object.create(Error.prototype), {
+  cause(this: { wrapped: unknown }) {
+    return this.wrapped;
+  },
+});
+
+/** The error that TypeScript builds for `using` where Node lacks the class. */
+const suppressing = (suppressed: unknown, error: unknown = new Error("not closed")): Error =>
+  Object.assign(new Error("failed"), { name: "SuppressedError", error, suppressed });
+
+/** The refusal of a schema, which keeps `detail` in a field of its cause. */
+const refusal = (field: string, detail: unknown): Error =>
+  invalidValue(
+    "user",
+    "it fails the schema",
+    {},
+    { cause: Object.defineProperty(new Error("refused"), field, { value: detail }) },
+  );
+
+const withToken = (): Error => Object.assign(new Error("refused"), { token: SECRET });
+
+test.each<readonly [string, unknown]>([
+  ...WITH_SECRET,
+  ["a field of the error that a VError wraps", wrapping(withToken())],
+  ["a text that a method `cause` returns", wrapping(SECRET)],
+  ["the fields of the errors of a SuppressedError", suppressing(withToken(), { token: SECRET })],
+  ["the field `error` of another error", Object.assign(new Error("failed"), { error: { message: SECRET } })],
+  ["a status that is a text", Object.assign(new Error("failed"), { status: SECRET, statusCode: [SECRET] })],
+  ["the issues of a schema", refusal("issues", [{ message: SECRET }])],
+  ["the error that a schema has thrown", refusal("thrown", new Error(SECRET))],
+  ["the issues of a schema behind other errors", suppressing(wrapping(refusal("issues", [{ message: SECRET }])))],
+])("no logger and no warning gets the secret in %s", (_, err) => {
   const warnings = recordWarnings();
   const lines: string[] = [];
   const write = (values: object) => void lines.push(inspect(values, { depth: null, showHidden: true }));
@@ -62,6 +98,67 @@ test("a logger gets the name, the code and the stack of an error, of its cause a
   expect([copy.name, copy.stack, copy.errors[1]]).toEqual(["AggregateError", err.stack, "two"]);
   const { name, code, stack, cause } = copy.errors[0].cause;
   expect([name, code, stack, cause]).toEqual(["RangeError", "E2", inner.stack, undefined]);
+});
+
+/** Returns the line that pino writes for the error in the client's log. */
+function pinoLine(err: unknown): { err: unknown; reason: string } {
+  const lines: string[] = [];
+  logError(pino({}, { write: (line) => void lines.push(line) }), err);
+  return JSON.parse(lines.join());
+}
+
+const diskFull = new Error("disk full");
+
+test.each([
+  ["a VError", wrapping(diskFull), "failed: disk full"],
+  ["a VError in a VError", wrapping(wrapping(diskFull)), "failed: failed: disk full"],
+  [
+    "an error that was given a method `cause`",
+    Object.assign(new Error("failed"), { cause: () => diskFull }),
+    "failed: disk full",
+  ],
+  ["a SuppressedError", suppressing(diskFull), "failed: disk full: not closed"],
+  ["a VError in a SuppressedError", suppressing(wrapping(diskFull)), "failed: failed: not closed: disk full"],
+])("the logged copy, the text and the process warning of %s show the error that it wraps", (_, err, reason) => {
+  const line = pinoLine(err);
+  expect(line.reason).toBe(reason);
+  expect(JSON.stringify(line.err)).toContain(JSON.stringify(diskFull.stack).slice(1, -1));
+  const emitWarning = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
+  onTestFinished(() => emitWarning.mockRestore());
+  logError(WARNINGS, err);
+  const detail = expect.stringContaining(`Caused by: ${diskFull.stack}`);
+  expect(emitWarning).toHaveBeenCalledWith(expect.stringContaining(reason), expect.objectContaining({ detail }));
+});
+
+test("the logged copy of a SuppressedError has both errors in their fields, also if the original hides them", () => {
+  const hidden = { enumerable: false };
+  const err = Object.defineProperties(suppressing(diskFull), { error: hidden, suppressed: hidden });
+  expect(pinoLine(err).err).toMatchObject({ error: { message: "not closed" }, suppressed: { message: "disk full" } });
+});
+
+test.each<[string, () => unknown]>([
+  ["returns nothing", () => undefined],
+  ["throws", () => JSON.parse("")],
+  ["rejects", () => Promise.reject(diskFull)],
+  [
+    "returns the error itself",
+    function (this: unknown) {
+      return this;
+    },
+  ],
+])("an error whose method `cause` %s is logged without a cause", (_, cause) => {
+  const line = pinoLine(Object.assign(new Error("failed"), { cause }));
+  expect(line).toMatchObject({ err: { message: "failed" }, reason: "failed" });
+});
+
+test("logging an error does not call a function that was passed as its option `cause`", () => {
+  const retry = vi.fn();
+  expect(pinoLine(new Error("failed", { cause: retry })).reason).toBe("failed");
+  expect(retry).not.toHaveBeenCalled();
+});
+
+test.each(["status", "statusCode"])("the logged copy of an HTTP error keeps its numeric %s", (field) => {
+  expect(pinoLine(Object.assign(new Error("refused"), { [field]: 503 })).err).toMatchObject({ [field]: 503 });
 });
 
 test("a logger gets at most 100 causes of an error whose causes never end", () => {
