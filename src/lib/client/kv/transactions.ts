@@ -16,7 +16,7 @@ export type KvCondition =
  * options of the earlier one.
  */
 export interface PutOptions {
-  /** The key is deleted when at least this time has passed. From 1 ms to ten years. */
+  /** The key is deleted when at least this time has passed by the leader's clock. From 1 ms to ten years. */
   readonly ttlMs?: number;
   /** The key is deleted when this client closes or dies. */
   readonly ephemeral?: boolean;
