@@ -1,4 +1,4 @@
-/** A Vitest reporter that adds a line for each test file to the file `GRAFT_COSTS`: CPU seconds, wall seconds and path. */
+/** A Vitest reporter that adds each test file to the list in `GRAFT_COSTS`, with its CPU time and its wall time. */
 import { appendFileSync } from "node:fs";
 import type { Reporter, TestModule } from "vitest/node";
 
