@@ -17,12 +17,20 @@ export const RELEASES = {
   "0.13.0": "768e994fa59c989a5cbad20e856c6ccbc03b6e56",
   "0.14.0": "e40d448fa1e9827232ff81757dc23c9dd44caa54",
   "0.15.0": "07f70c7e568734c20f9c2f3fd278af84d777811c",
+  "0.16.0": "370f0c7b9be64a964c02dbc382a902e3a36c6a68",
 };
 
 export const LATEST_RELEASE = Object.keys(RELEASES).at(-1);
 
 /** The development dependencies that the latest release needs to build its bundles. The others are large. */
-export const BUNDLED_WITH = ["esbuild", "@jridgewell/sourcemap-codec", "protobufjs-cli", "string-width", "uplot"];
+export const BUNDLED_WITH = [
+  "esbuild",
+  "@exodus/bytes",
+  "@jridgewell/sourcemap-codec",
+  "protobufjs-cli",
+  "string-width",
+  "uplot",
+];
 
 /** Returns the version `first` and all later ones. */
 export function releasesSince(first) {

@@ -61,8 +61,7 @@ describe.skipIf(releasedMissing)(`with nodes of the latest release${releasedSkip
   ] as const)("when the present cluster is %s and an earlier one %s", (present, earlier) => {
     test("a member of the earlier cluster refuses to start after a rescue, even once the rescued node is down", async () => {
       const cluster = await MixedCluster.openSteady();
-      // The released version can rescue only a folder whose level it knows.
-      await Promise.all(IDS.map((id) => cluster.start(id, earlier, { featureLevel: 3 })));
+      await Promise.all(IDS.map((id) => cluster.start(id, earlier)));
       await Promise.all(IDS.map((id) => cluster.node(id).kill()));
       await (await libraryOf(present)).rescue(cluster.dataDir("n1"), { confirm: true });
       await cluster.start("n1", present);

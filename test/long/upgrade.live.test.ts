@@ -110,12 +110,21 @@ const expectSameState = (cluster: MixedCluster): Promise<void> =>
     expect(hashes).toEqual(IDS.map(() => hashes[0]));
   });
 
+/** Waits until no node would run a command of the state machine again after a restart. */
+const expectOutcomes = (cluster: MixedCluster): Promise<void> =>
+  eventually(async () => {
+    const { clusterStatus } = await libraryOf("current");
+    const { nodes } = await clusterStatus({ cluster: CLUSTER, ...cluster.login("admin") });
+    expect(nodes.map(({ detail }) => detail?.machine?.logs)).toEqual(IDS.map(() => "outcomes"));
+  });
+
 describe.skipIf(releasedMissing)(`an upgrade from the latest release${releasedSkipNote}`, { timeout: 360_000 }, () => {
   beforeAll(() => distOf("released"));
 
   test("fails no call and loses no write, lock, queued request, ephemeral key or watch of a client of either version", async () => {
     const cluster = await MixedCluster.open(RELEASED_CONFIGURATION, { stateMachine: STATE_MACHINE });
-    await Promise.all(IDS.map((id) => cluster.start(id, "released")));
+    // n3 holds the cluster at level 3 at first, so that the versions meet at both levels and while the level rises.
+    await Promise.all(IDS.map((id) => cluster.start(id, "released", id === "n3" ? { featureLevel: 3 } : {})));
     const old = await startUser(cluster, "released");
     const current = await startUser(cluster, "current");
     const users = [old, current];
@@ -132,23 +141,26 @@ describe.skipIf(releasedMissing)(`an upgrade from the latest release${releasedSk
       await expect.poll(async () => (await cluster.node(id).call("report")).snapshotIndex).toBeGreaterThan(0);
     const load = new Load(users.map(({ graft, ledger }) => ({ kv: graft.kv, ledger })));
 
-    const leadMixed = async (id: string): Promise<void> => {
+    const leadMixed = async (id: string, featureLevel: number): Promise<void> => {
       await cluster.makeLeader(id);
       await expectRenewals(cluster, inShop(cluster));
       await removeManyKeys(cluster);
-      for (const user of users) expect(await user.backUp()).toMatchObject({ namespaces: 1, featureLevel: 3 });
+      for (const user of users) expect(await user.backUp()).toMatchObject({ namespaces: 1, featureLevel });
       await load.paused(() => expectSameState(cluster));
     };
     const steps: Record<string, () => Promise<unknown>> = {
       "a follower is upgraded": () => cluster.makeLeader("n3").then(() => cluster.restartAs("n1", "current")),
-      "the upgraded node leads two old ones": () => leadMixed("n1"),
+      "the upgraded node leads two old ones at level 3": () => leadMixed("n1", 3),
+      "an old node stops holding the level": () =>
+        cluster.restartAs("n3", "released").then(() => expectOutcomes(cluster)),
+      "the upgraded node leads two old ones at level 4": () => leadMixed("n1", 4),
       "it is rolled back while the others are still old": () => cluster.restartAs("n1", "released"),
       "it is upgraded again": () => cluster.restartAs("n1", "current"),
       "a second node is killed and upgraded": async () => {
         await cluster.node("n2").kill();
         await cluster.start("n2", "current");
       },
-      "the last old node leads two upgraded ones": () => leadMixed("n3"),
+      "the last old node leads two upgraded ones": () => leadMixed("n3", 4),
       "it is upgraded while it leads": () => cluster.restartAs("n3", "current").then(() => cluster.atNewestLevel(IDS)),
     };
     const sums: number[] = [];
@@ -186,11 +198,7 @@ describe.skipIf(releasedMissing)(`an upgrade from the latest release${releasedSk
     expect(await oldWaiter.token).toBeGreaterThan(revision);
     await old.holder.sees({ key: current.holder.name, cause: "closed" });
 
-    const { clusterStatus } = await libraryOf("current");
-    await eventually(async () => {
-      const { nodes } = await clusterStatus({ cluster: CLUSTER, ...cluster.login("admin") });
-      expect(nodes.map(({ detail }) => detail?.machine?.logs)).toEqual(IDS.map(() => "outcomes"));
-    });
+    await expectOutcomes(cluster);
     await Promise.all(IDS.map((id) => cluster.node(id).kill()));
     // The nodes have left the old commands behind, so a state machine without any of them has the same state.
     await Promise.all(IDS.map((id) => cluster.start(id, "current", { stateMachine: WITHOUT_COMMANDS })));

@@ -79,3 +79,12 @@ export function sampleOfFrames(traffic) {
     return `${bytes[SIGNATURE_BYTES + 1]} ${tag} ${tag >>> 3 === VOTE_RESPONSE_FIELD ? hexOf(bytes.subarray(-2)) : ""}`;
   });
 }
+
+/** Picks the text of one recorded event for each type of event and of observation. */
+export function sampleOfEvents(traffic) {
+  const events = sample(traffic, /^graft\.fixture\.events\./, (bytes) => {
+    const { type, testimony } = JSON.parse(bytes);
+    return `${type} ${testimony?.type}`;
+  });
+  return events.map((hex) => Buffer.from(hex, "hex").toString());
+}

@@ -1,5 +1,5 @@
 /**
- * The part of `write-level-3-fixtures.mjs` that makes a cluster of the release fail, for the formats that a healthy
+ * The part of `write-fixtures.mjs` that makes a cluster of the release fail, for the formats that a healthy
  * cluster never writes.
  */
 import { closeSync, cpSync, openSync, writeFileSync, writeSync } from "node:fs";

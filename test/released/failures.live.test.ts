@@ -1,6 +1,6 @@
 /**
  * The current code must read what each release since 0.11.0 wrote when its cluster failed. The fixtures come from
- * `write-level-3-fixtures.mjs` and must never change.
+ * `write-fixtures.mjs` and must never change.
  */
 import { rmSync } from "node:fs";
 import { join } from "node:path";

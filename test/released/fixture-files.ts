@@ -4,6 +4,7 @@ import { basename, join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { connect } from "nats";
 import { onTestFinished } from "vitest";
+import { fixtureFolderOf, releasesSince } from "../../scripts/releases.mjs";
 import { createClientCodec } from "../../src/lib/wire/listener-codec.ts";
 import { fromHex, toHex } from "../lib/wire/bytes.ts";
 import { testFolder } from "../support/live-cluster.ts";
@@ -17,6 +18,15 @@ interface OkResponse {
   readonly index: number;
   readonly result: string;
 }
+
+/** The folders of the releases that have feature level 4. */
+export const LEVEL_4_RELEASES: readonly string[] = releasesSince("0.16.0").map(fixtureFolderOf);
+
+/** The fixtures of typed state machines at feature level 3. */
+export const MACHINES_WITH_COMMANDS: readonly string[] = [
+  `${fixtureFolderOf("0.15.0")}/typed`,
+  ...LEVEL_4_RELEASES.map((commit) => `${commit}/typed-level-3`),
+];
 
 export function fixturesOf<Manifest>(commit: string) {
   const root = join(import.meta.dirname, "fixtures", commit);

@@ -8,6 +8,7 @@ import { shardGroupsOf } from "../../src/cli/commands/schedule/shards.ts";
 import { recordingClient } from "../lib/client/jobs/recording-client.ts";
 import { BEGAN_MS } from "../lib/client/jobs/schedule-replicas.ts";
 import { aborted, simulated } from "../lib/client/simulated.ts";
+import { LEVEL_4_RELEASES } from "./fixture-files.ts";
 
 const recordsIn = (name) =>
   Object.entries<string>(JSON.parse(readFileSync(new URL(`fixtures/${name}.json`, import.meta.url), "utf8")));
@@ -60,20 +61,21 @@ test(
   }),
 );
 
-test(
-  "a group whose count has changed keeps that count in force, and shows the replica that waits for its end",
-  simulated(async (sim) => {
-    const client = recordingClient(sim);
-    for (const [key, text] of recordsIn("job-records-with-counts")) await client.kv.put(key, text);
-    const shards = client.shards("users", 2);
-    void shards.run(({ signal }) => aborted(signal));
-    await sim.sleep(1000);
-    expect(await shards.status()).toMatchObject({
-      unserved: [0, 1],
-      waiting: [
-        { client: "c1", count: 2, waitsFor: 4 },
-        { client: "web-3", count: 8, waitsFor: 4 },
-      ],
-    });
-  }),
+test.each([".", ...LEVEL_4_RELEASES])(
+  "a group whose count has changed keeps that count in force, and shows the replica that waits for its end (in %s)",
+  (folder) =>
+    simulated(async (sim) => {
+      const client = recordingClient(sim);
+      for (const [key, text] of recordsIn(`${folder}/job-records-with-counts`)) await client.kv.put(key, text);
+      const shards = client.shards("users", 2);
+      void shards.run(({ signal }) => aborted(signal));
+      await sim.sleep(1000);
+      expect(await shards.status()).toMatchObject({
+        unserved: [0, 1],
+        waiting: [
+          { client: "c1", count: 2, waitsFor: 4 },
+          { client: "web-3", count: 8, waitsFor: 4 },
+        ],
+      });
+    })(),
 );

@@ -8,12 +8,8 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { type Graft, type LockState, type Member, restore } from "../../src/index.ts";
-import { parseObservation } from "../../src/lib/operations/diagnostics/leader-change/parse.ts";
 import { readFolder } from "../../src/lib/storage/read-folder.ts";
 import { realFileSystem } from "../../src/lib/storage/real-file-system.ts";
-import { decodeAppliedMessage } from "../../src/lib/wire/applied-message.ts";
-import { decodeDigestReport } from "../../src/lib/wire/digest-report.ts";
-import { listenerIn } from "../../src/lib/wire/listener-events.ts";
 import { fromHex, toHex } from "../lib/wire/bytes.ts";
 import { testFolder } from "../support/live-cluster.ts";
 import { clusterOn } from "./fixture-cluster.ts";
@@ -35,8 +31,6 @@ interface Manifest {
   /** Requests that clients of release 0.2.0 sent, and the leader's responses, in hex. */
   readonly commands: Record<"inSnapshot" | "inLog", Exchange>;
   readonly reads: Record<"get" | "locks" | "limits" | "machine" | "watch" | "election", Exchange>;
-  readonly events: readonly string[];
-  readonly applied: string;
 }
 
 const { manifest, unzipped, dataFolderOf } = fixturesOf<Manifest>("d01bc547");
@@ -113,16 +107,3 @@ test.each([
     );
   },
 );
-
-// The latest release still publishes these messages, and its own fixtures have no sample of them.
-test("the current code decodes the monitoring events and the digest of applied entries that nodes of release 0.2.0 published", () => {
-  const events = manifest.events.map((text) => JSON.parse(text));
-  const ofType = (type: string) => events.filter((event) => event.type === type);
-  const observations = ofType("testimony").map(({ testimony }) => parseObservation(testimony.node, testimony)?.type);
-  expect(new Set(observations)).toEqual(new Set(["started", "leads", "lost", "missed"]));
-  expect(ofType("listens").map((event) => listenerIn(Buffer.from(JSON.stringify(event))))).toEqual([
-    expect.any(String),
-  ]);
-  expect(ofType("digests").map((event) => decodeDigestReport(event, []))).toMatchObject([{ results: {} }]);
-  expect(decodeAppliedMessage(fromHex(manifest.applied), [])).toMatchObject({ ok: true, message: { clusterId } });
-});

@@ -1,9 +1,9 @@
 /**
- * The current code must read what each release since 0.3.0 wrote. Those releases are at feature level 3. The fixtures
- * come from `write-level-3-fixtures.mjs` and must never change.
+ * The current code must read what each release since 0.3.0 wrote. Those releases are at feature level 3, and from
+ * 0.16.0 on at level 4. The fixtures come from `write-fixtures.mjs` and must never change.
  *
  * Namespaces, their sessions, deletions, evictions, counters and all kinds of claims are both in the snapshots and in
- * the logs.
+ * the logs. At level 4, so are writes with a lifetime rule.
  */
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
@@ -49,16 +49,31 @@ async function expectState(graft: Graft, entries: readonly string[]): Promise<vo
   expect(await graft.kv.increment("counter")).toBe(15);
 }
 
-describe.each(releasesSince("0.3.0").map(fixtureFolderOf))("with the fixtures of the release %s", (commit) => {
+/** Checks that the updated keys have kept their TTL or their lease, and that the permanent counters have got a TTL. */
+async function expectLifetimes({ kv }: Graft): Promise<void> {
+  const { items } = await kv.listWithTtl({ prefix: "", after: "", consistency: "linearizable" });
+  const withTtl = items.filter(({ ttlMs }) => ttlMs > 0).map(({ key }) => key);
+  expect(withTtl).toEqual(["early/hits", "early/ttl", "late/hits", "late/ttl"]);
+  expect(items.filter(({ ephemeral }) => ephemeral).map(({ key }) => key)).toEqual([
+    "early/ephemeral",
+    "late/ephemeral",
+  ]);
+}
+
+describe.each(releasesSince("0.3.0"))("with the fixtures of the release %s", (version) => {
+  const commit = fixtureFolderOf(version);
   const { manifest, dataFolderOf } = fixturesOf<Manifest>(commit);
   const { clusterId, voters } = manifest;
+  const isAtLevel4 = releasesSince("0.16.0").includes(version);
 
-  test("the data folders are at feature level 3, and contain a snapshot and every type of log entry that feature levels 2 and 3 introduced", async () => {
+  test("the data folders are at the release's feature level, and contain a snapshot and every type of log entry that the store uses at that level", async () => {
     const { recovered, snapshots, configuration, close } = await readFolder(realFileSystem, await dataFolderOf("a"));
     await close();
     const later = recovered.entries.filter(({ index }) => index > (snapshots.latest?.last.index ?? index));
     const envelopes = new Set(later.flatMap((entry) => (entry.type === "command" ? [entry.command[0]] : [])));
-    expect([configuration?.featureLevel, envelopes]).toEqual([3, new Set([4, 5, 6, 7])]);
+    expect([configuration?.featureLevel, envelopes]).toEqual(
+      isAtLevel4 ? [4, new Set([4, 5, 6, 7, 12])] : [3, new Set([4, 5, 6, 7])],
+    );
   });
 
   test("the current code starts a cluster on the data folders, with the keys, locks, sessions and watch cursors of each namespace", async () => {
@@ -89,6 +104,7 @@ describe.each(releasesSince("0.3.0").map(fixtureFolderOf))("with the fixtures of
           .poll(() => send("read", read))
           .toMatchObject({ result: okResponse(fromHex(read.response)).result });
       await expectState(graft, entries);
+      if (isAtLevel4) await expectLifetimes(graft);
 
       const isFree = (name: string, options = {}): Promise<boolean> =>
         graft.locks.request(name, { ...options, ifAvailable: true }, (lock) => lock !== null);

@@ -1,17 +1,24 @@
 /**
  * The current code must read the outcomes that a typed state machine has stored at feature level 4, without any of the
- * handlers that produced them. The fixtures come from `write-level-4-fixtures.mjs` and must never change.
+ * handlers that produced them. The fixtures come from `write-fixtures.mjs` and must never change.
  */
 import { join } from "node:path";
-import { expect, test } from "vitest";
-import { fixtureFolderOf } from "../../scripts/releases.mjs";
-import { type Graft, rescue, restore } from "../../src/index.ts";
+import { describe, expect, test } from "vitest";
+import { type Graft, type Member, rescue, restore } from "../../src/index.ts";
+import { readFormationFile } from "../../src/lib/storage/formation-file.ts";
 import { readFolder } from "../../src/lib/storage/read-folder.ts";
 import { realFileSystem } from "../../src/lib/storage/real-file-system.ts";
 import { fromHex } from "../lib/wire/bytes.ts";
 import { testFolder } from "../support/live-cluster.ts";
 import { clusterOn } from "./fixture-cluster.ts";
-import { type Exchange, fixturesOf, okResponse, rawClient } from "./fixture-files.ts";
+import {
+  type Exchange,
+  fixturesOf,
+  LEVEL_4_RELEASES,
+  MACHINES_WITH_COMMANDS,
+  okResponse,
+  rawClient,
+} from "./fixture-files.ts";
 import type definition from "./ledger-reader.mjs";
 
 interface Round {
@@ -20,7 +27,6 @@ interface Round {
 }
 
 const OPTIONS = { stateMachine: new URL("ledger-reader.mjs", import.meta.url) };
-const { manifest, dataFolderOf } = fixturesOf<Record<"early" | "late", Round>>("level-4");
 
 async function contentsOf(folder: string) {
   const contents = await readFolder(realFileSystem, folder);
@@ -39,35 +45,71 @@ async function restored(fixtures: string): Promise<string> {
   return (await restore(file, { dataDir: join(await testFolder(), "restored"), maxTtlMs: 0 })).folder;
 }
 
-test.each([
-  { name: "log-only", round: manifest.early, envelopes: [8, 9] },
-  { name: "snapshot-and-log", round: manifest.late, envelopes: [8] },
-])("the folder $name opens with the same state and the same stored results", async ({ name, round, envelopes }) => {
-  const folder = await dataFolderOf(`${name}/a`);
-  const { entries } = (await contentsOf(folder)).recovered;
-  expect(entries.map((entry) => entry.type === "command" && entry.command[0])).toEqual(
-    expect.arrayContaining(envelopes),
-  );
+/** Starts a node on `folder`, and checks its state and the stored result of the round's last command. */
+async function expectOpens(folder: string, round: Round): Promise<void> {
   const { servers, graft } = await clusterOn([folder], OPTIONS);
   const send = await rawClient(servers);
   await expect.poll(() => send("propose", round.command)).toEqual(okResponse(fromHex(round.command.response)));
   await expectState(graft, round);
+}
+
+// The first code with level 4 has written the folder `level-4`.
+describe.each(["level-4", ...LEVEL_4_RELEASES.map((commit) => `${commit}/typed`)])(
+  "with the fixtures %s",
+  (fixtures) => {
+    const { manifest, unzipped, dataFolderOf } = fixturesOf<Record<"early" | "late", Round>>(fixtures);
+
+    test.each([
+      { name: "log-only", round: manifest.early, envelopes: [8, 9] },
+      { name: "snapshot-and-log", round: manifest.late, envelopes: [8] },
+    ])("the folder $name opens with the same state and the same stored results", async ({ name, round, envelopes }) => {
+      const folder = await dataFolderOf(`${name}/a`);
+      const { entries } = (await contentsOf(folder)).recovered;
+      expect(entries.map((entry) => entry.type === "command" && entry.command[0])).toEqual(
+        expect.arrayContaining(envelopes),
+      );
+      await expectOpens(folder, round);
+    });
+
+    test("the snapshot of the state machine has version 2", () => {
+      expect(unzipped("snapshot-and-log/a/snapshot.dat.gz").toString()).toContain('{"typedMachine":2,');
+    });
+
+    test("a backup with outcomes is restored at level 4, with the same state", async () => {
+      const folder = await restored(fixtures);
+      expect((await contentsOf(folder)).configuration?.featureLevel).toBe(4);
+      await expectState((await clusterOn([folder], OPTIONS)).graft, manifest.late);
+    });
+
+    test("a folder with outcomes is rescued at level 4, with the same state", async () => {
+      const folder = await dataFolderOf("log-only/a");
+      await rescue(folder, { ...OPTIONS, confirm: true, maxTtlMs: 0 });
+      expect((await contentsOf(folder)).configuration?.featureLevel).toBe(4);
+      await expectState((await clusterOn([folder], OPTIONS)).graft, manifest.early);
+    });
+  },
+);
+
+describe.each(LEVEL_4_RELEASES)("with the fixtures of the release %s", (commit) => {
+  test("a folder whose state machine has logged commands before its outcomes opens without their handlers", async () => {
+    const { manifest, dataFolderOf } = fixturesOf<{ raised: Round }>(`${commit}/typed-level-3`);
+    await expectOpens(await dataFolderOf("raised/a"), manifest.raised);
+  });
+
+  test("the formation file of each founder has version 2, and is read with the level of its proposal", async () => {
+    const { manifest, unzipped, dataFolderOf } = fixturesOf<{ clusterId: string; voters: Member[] }>(commit);
+    const proposal = { clusterId: manifest.clusterId, members: manifest.voters, featureLevel: 4 };
+    for (const { id, incarnation } of manifest.voters) {
+      expect(JSON.parse(unzipped(id, "formation.json.gz").toString())).toMatchObject({ version: 2 });
+      const file = { fileSystem: realFileSystem, folder: await dataFolderOf(id), incarnation };
+      expect(await readFormationFile(file)).toMatchObject({ proposal });
+    }
+  });
 });
 
-test("a backup with outcomes is restored at level 4, with the same state", async () => {
-  const folder = await restored("level-4");
-  expect((await contentsOf(folder)).configuration?.featureLevel).toBe(4);
-  await expectState((await clusterOn([folder], OPTIONS)).graft, manifest.late);
-});
-
-test("a folder with outcomes is rescued at level 4, with the same state", async () => {
-  const folder = await dataFolderOf("log-only/a");
-  await rescue(folder, { ...OPTIONS, confirm: true, maxTtlMs: 0 });
-  expect((await contentsOf(folder)).configuration?.featureLevel).toBe(4);
-  await expectState((await clusterOn([folder], OPTIONS)).graft, manifest.early);
-});
-
-test("the backup of a state machine that has logged commands is restored at level 3", async () => {
-  const folder = await restored(`${fixtureFolderOf("0.15.0")}/typed`);
-  expect((await contentsOf(folder)).configuration?.featureLevel).toBe(3);
-});
+test.each(MACHINES_WITH_COMMANDS)(
+  "the backup of a state machine that has logged commands is restored at level 3 (%s)",
+  async (fixtures) => {
+    expect((await contentsOf(await restored(fixtures))).configuration?.featureLevel).toBe(3);
+  },
+);

@@ -1,15 +1,19 @@
 /**
  * The current code must understand the messages of the latest release, because the two run together during an upgrade.
- * The samples come from `write-level-3-fixtures.mjs` and must never change.
+ * The samples come from `write-fixtures.mjs` and must never change.
  */
 import { connect } from "nats";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { fixtureFolderOf, LATEST_RELEASE } from "../../scripts/releases.mjs";
 import type { Member } from "../../src/index.ts";
+import { parseObservation } from "../../src/lib/operations/diagnostics/leader-change/parse.ts";
 import { unmarked } from "../../src/lib/operations/operator/addressing.ts";
 import { statusFrom } from "../../src/lib/operations/operator/node-status.ts";
+import { decodeAppliedMessage } from "../../src/lib/wire/applied-message.ts";
 import { createCodec } from "../../src/lib/wire/codec.ts";
+import { decodeDigestReport } from "../../src/lib/wire/digest-report.ts";
 import { createFormationCodec } from "../../src/lib/wire/formation-codec.ts";
+import { listenerIn } from "../../src/lib/wire/listener-events.ts";
 import { requestFrom } from "../../src/lib/wire/members-messages.ts";
 import { noKeys } from "../../src/lib/wire/signature.ts";
 import { fromHex, toHex } from "../lib/wire/bytes.ts";
@@ -17,9 +21,14 @@ import { clusterOn } from "./fixture-cluster.ts";
 import { type Exchange, fixturesOf } from "./fixture-files.ts";
 
 interface Manifest {
+  readonly clusterId: string;
   readonly voters: readonly Member[];
   /** Messages between the nodes, in hex. */
   readonly frames: readonly string[];
+  /** One event of each type, as JSON. */
+  readonly events: readonly string[];
+  /** A node's digest of the entries that it has applied, in hex. */
+  readonly applied: string;
   /** The operator's request to remove a member, in hex. */
   readonly removal: string;
   /** The leader's reply to a status request. */
@@ -33,7 +42,7 @@ interface Manifest {
 }
 
 const { manifest, dataFolderOf } = fixturesOf<Manifest>(fixtureFolderOf(LATEST_RELEASE));
-const { voters, addressed, departure, waits } = manifest;
+const { clusterId, voters, addressed, departure, waits } = manifest;
 
 describe("the messages between nodes of the latest release", () => {
   const codec = createCodec();
@@ -41,7 +50,7 @@ describe("the messages between nodes of the latest release", () => {
 
   test("are decoded and encoded again to the same bytes", () => {
     expect(frames.map((frame) => toHex(codec.encode(frame)))).toEqual(manifest.frames);
-    const marked = frames.flatMap(({ message }) => (message?.featureLevel === 3 ? message.body.type : []));
+    const marked = frames.flatMap(({ message }) => (message?.featureLevel === 4 ? message.body.type : []));
     expect(marked.sort()).toEqual(["appendEntries", "heartbeat", "installSnapshot"]);
   });
 
@@ -61,13 +70,28 @@ describe("the messages between nodes of the latest release", () => {
     const messages = recorded
       .map((hex) => formation.decode(fromHex(hex)))
       .flatMap((one) => (one.ok ? one.message : []));
-    const leaveAttempt = /[0-9a-f]{32}(?=[^0-9a-f]+[abc]$)/.exec(Buffer.from(departure.request, "hex").toString())?.[0];
+    const leaveAttempt = Buffer.from(departure.request, "hex")
+      .toString()
+      .match(/(?<= )[0-9a-f]{32}/g)
+      ?.at(-1);
     expect(messages.map(({ body }) => body)).toMatchObject([
       { isLeaving: true, leaveAttempt, leaveLeader: departure.leader, leaveTimeoutMs: expect.closeTo(60_000, -4) },
       { mustStay: departure.member, leaveAttempt },
     ]);
     expect(messages.map((message) => toHex(formation.encode(message)))).toEqual(recorded);
   });
+});
+
+test("the monitoring events and the digest of applied entries of the latest release are decoded", () => {
+  const events = manifest.events.map((text) => JSON.parse(text));
+  const ofType = (type: string) => events.filter((event) => event.type === type);
+  const observations = ofType("testimony").map(({ testimony }) => parseObservation(testimony.node, testimony)?.type);
+  expect(new Set(observations)).toEqual(new Set(["started", "leads", "lost", "missed"]));
+  expect(ofType("listens").map((event) => listenerIn(Buffer.from(JSON.stringify(event))))).toEqual([
+    expect.any(String),
+  ]);
+  expect(ofType("digests").map((event) => decodeDigestReport(event, []))).toMatchObject([{ results: {} }]);
+  expect(decodeAppliedMessage(fromHex(manifest.applied), [])).toMatchObject({ ok: true, message: { clusterId } });
 });
 
 describe("between an operator and a node of the latest release", () => {
@@ -81,9 +105,14 @@ describe("between an operator and a node of the latest release", () => {
     expect(waitIn(waits.proposer)).toMatchObject({ type: "proposer", reason: "restarting", keyMismatch: ["keyed"] });
   });
 
-  test("a request to remove a member is decoded with its timeout", () => {
+  test("a request to remove a member is decoded with its timeout and its cluster", () => {
     const request = requestFrom(fromHex(manifest.removal));
-    expect(request).toEqual({ type: "remove", id: "joined", timeoutMs: expect.any(Number) });
+    expect(request).toEqual({
+      type: "remove",
+      id: "joined",
+      timeoutMs: expect.any(Number),
+      clusterId: expect.any(String),
+    });
   });
 
   test("a marked reply is read without its mark", () => {

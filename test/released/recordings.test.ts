@@ -5,6 +5,7 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
+import { fixtureFolderOf, releasesSince } from "../../scripts/releases.mjs";
 import { REPLAY_COMMAND } from "../../src/cli/commands/simulate/replay-command.ts";
 import { runCommand } from "../../src/cli/framework/command.ts";
 import { FlightRecorder } from "../../src/lib/operations/diagnostics/recorder/flight-recorder.ts";
@@ -22,35 +23,39 @@ async function replayed(bytes: Buffer, ...flags: string[]) {
   return { exitCode, stdout: stdout.text, stderr: stderr.text };
 }
 
-describe.each([
-  ["0.1.0", "2ca22b8", "recording"],
-  ["0.15.0", "07f70c7e", "recording"],
-  ["0.15.0", "07f70c7e", "removal"],
-  ["0.15.0", "07f70c7e", "unusable-snapshot"],
-])("a recording in format 1, from release %s (%s/%s)", (_, commit, name) => {
-  const bytes = fixturesOf(commit).unzipped(`${name}.graft.gz`);
-  const { header } = decodeRecording(bytes);
+const RECORDINGS = releasesSince("0.15.0").flatMap((release) =>
+  ["recording", "removal", "unusable-snapshot"].map((name) => [release, fixtureFolderOf(release), name]),
+);
 
-  test.each(["en", "zh"])("lists each of its events with --trace --lang %s", async (language) => {
-    const { stdout, stderr } = await replayed(bytes, "--trace", "--lang", language);
-    expect(header.steps).toBeGreaterThan(10);
-    expect([stdout.match(/^#\d+/gm)?.length, stderr]).toEqual([header.steps, ""]);
-    expect(stdout).toContain("appendAck match=");
-    expect(stdout).not.toMatch(/undefined|NaN/);
-  });
+describe.each([["0.1.0", "2ca22b8", "recording"], ...RECORDINGS])(
+  "a recording of release %s (%s/%s)",
+  (release, commit, name) => {
+    // Format 1 names no version, and 0.15.0 is the last release that has written it.
+    const version = releasesSince("0.16.0").includes(release) ? release : null;
+    const bytes = fixturesOf(commit).unzipped(`${name}.graft.gz`);
+    const { header } = decodeRecording(bytes);
 
-  test("is not compared, and the command names the version that can compare it", async () => {
-    expect(await replayed(bytes)).toMatchObject({
-      exitCode: 3,
-      stdout: expect.stringMatching(/\nnot compared: .* Replay it with graft-ts@0\.15\.0\./),
+    test.each(["en", "zh"])("lists each of its events with --trace --lang %s", async (language) => {
+      const { stdout, stderr } = await replayed(bytes, "--trace", "--lang", language);
+      expect(header.steps).toBeGreaterThan(10);
+      expect([stdout.match(/^#\d+/gm)?.length, stderr]).toEqual([header.steps, ""]);
+      expect(stdout).toContain("appendAck match=");
+      expect(stdout).not.toMatch(/undefined|NaN/);
     });
-    const { exitCode, stdout } = await replayed(bytes, "--json", "--trace");
-    expect([exitCode, JSON.parse(stdout)]).toMatchObject([
-      3,
-      { verdict: "otherVersion", version: null, steps: header.steps },
-    ]);
-  });
-});
+
+    test("is not compared, and the command names the version that can compare it", async () => {
+      expect(await replayed(bytes)).toMatchObject({
+        exitCode: 3,
+        stdout: expect.stringMatching(`\nnot compared: .* Replay it with graft-ts@${version ?? "0.15.0"}\\.`),
+      });
+      const { exitCode, stdout } = await replayed(bytes, "--json", "--trace");
+      expect([exitCode, JSON.parse(stdout)]).toMatchObject([
+        3,
+        { verdict: "otherVersion", version, steps: header.steps },
+      ]);
+    });
+  },
+);
 
 test("a recording in format 2 opens with its version and its steps", () => {
   const file = new URL("fixtures/recording-format-2.graft.gz", import.meta.url);

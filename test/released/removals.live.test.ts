@@ -1,6 +1,6 @@
 /**
  * The current code must read the member removals that each release since 0.10.0 logged. The fixtures come from
- * `write-level-3-fixtures.mjs` and must never change.
+ * `write-fixtures.mjs` and must never change.
  */
 import { describe, expect, test } from "vitest";
 import { fixtureFolderOf, releasesSince } from "../../scripts/releases.mjs";

@@ -1,17 +1,17 @@
 /**
- * The current code must read what a typed state machine of each release since 0.15.0 stored, and its commands must give
- * the same state when they are applied again. The fixtures come from `machine-fixtures.mjs` and must never change.
+ * The current code must read what a typed state machine of each release since 0.15.0 stored at feature level 3, and its
+ * commands must give the same state when they are applied again. The fixtures come from `machine-fixtures.mjs` and must
+ * never change.
  */
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { fixtureFolderOf, releasesSince } from "../../scripts/releases.mjs";
 import { type Graft, restore } from "../../src/index.ts";
 import { readFolder } from "../../src/lib/storage/read-folder.ts";
 import { realFileSystem } from "../../src/lib/storage/real-file-system.ts";
 import { fromHex } from "../lib/wire/bytes.ts";
 import { testFolder } from "../support/live-cluster.ts";
 import { clusterOn } from "./fixture-cluster.ts";
-import { type Exchange, fixturesOf, okResponse, rawClient } from "./fixture-files.ts";
+import { type Exchange, fixturesOf, MACHINES_WITH_COMMANDS, okResponse, rawClient } from "./fixture-files.ts";
 import type definition from "./ledger-machine.mjs";
 
 /** One round of commands. `early` came before the snapshot, and `late` after it. */
@@ -32,8 +32,7 @@ async function expectState(graft: Graft, { state }: Round): Promise<void> {
   expect(await ledger.commands.add({ account: "early", n: 1 })).toBe(8);
 }
 
-describe.each(releasesSince("0.15.0"))("with the typed state machine of release %s", (version) => {
-  const fixtures = `${fixtureFolderOf(version)}/typed`;
+describe.each(MACHINES_WITH_COMMANDS)("with the typed state machine in %s", (fixtures) => {
   const { manifest, dataFolderOf } = fixturesOf<Record<"early" | "late", Round>>(fixtures);
   const { early, late } = manifest;
 

@@ -1,5 +1,6 @@
 /** The decoders of JSON from the network check every field. The samples are the replies of a real node. */
 import { expect, test } from "vitest";
+import { fixtureFolderOf, LATEST_RELEASE } from "../../../scripts/releases.mjs";
 import { statusFrom } from "../../../src/lib/operations/operator/node-status.ts";
 import { traceFrom } from "../../../src/lib/operations/operator/trace.ts";
 import { decodeMachineResult } from "../../../src/lib/store/machine/format.ts";
@@ -9,7 +10,8 @@ import { type Exchange, fixturesOf } from "../../released/fixture-files.ts";
 type Json = string | number | boolean | null | Json[] | { [key: string]: Json };
 type Decoder = (bytes: Uint8Array) => unknown;
 
-const { operator } = fixturesOf<{ operator: Record<"status" | "trace" | "members", Exchange> }>("d01bc547").manifest;
+const { operator } = fixturesOf<{ operator: Record<"status" | "members", Exchange> }>("d01bc547").manifest;
+const { trace } = fixturesOf<{ trace: string }>(fixtureFolderOf(LATEST_RELEASE)).manifest;
 const namespaces = { count: 1, fullest: [], refusedSubject: null };
 const status = { ...JSON.parse(operator.status.response), incarnation: "00", namespaces };
 const alarm = { type: "quota", node: null, message: "full", values: { bytes: 7 } };
@@ -17,7 +19,7 @@ const bytesOf = (value: unknown): Uint8Array => Buffer.from(JSON.stringify(value
 
 const SAMPLES: [string, Decoder, Json][] = [
   ["a status", statusFrom, { ...status, alarms: [alarm], waitingFor: { type: "answers", from: ["a"] } }],
-  ["a trace", traceFrom, { ...JSON.parse(operator.trace.response), incarnation: "00" }],
+  ["a trace", traceFrom, JSON.parse(trace)],
   ["a list of members", answerFrom, JSON.parse(operator.members.response)],
   ["an error", answerFrom, { type: "error", code: "NOT_LEADER", message: "no", values: { leader: "a" } }],
   ["a rejection", decodeMachineResult, { ok: false, cause: "threw", reason: "sold out", errorCode: "SOLD_OUT" }],

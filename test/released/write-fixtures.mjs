@@ -1,18 +1,21 @@
 /**
- * Writes the fixtures of a release with feature level 3: the data folders of a three-node cluster with namespaces,
- * shared locks and counters, a backup, a restored folder, a recording, the removal of a member, a sample of its NATS
- * messages, the failures of `failure-fixtures.mjs`, and the typed state machine of `machine-fixtures.mjs`.
+ * Writes the fixtures of a release: the data folders of a three-node cluster with namespaces, shared locks and
+ * counters, a backup, a restored folder, a recording, the removal of a member, a sample of its NATS messages, a record
+ * of used keys, the failures of `failure-fixtures.mjs`, the typed state machine of `machine-fixtures.mjs`, and the
+ * shards of `job-fixtures.mjs`.
  *
- *     node test/released/write-level-3-fixtures.mjs DIST_OF_THE_RELEASE test/released/fixtures/COMMIT
+ *     node test/released/write-fixtures.mjs DIST_OF_THE_RELEASE test/released/fixtures/COMMIT
  *
  * Run it once for each release. Never write the fixtures of a release again with later code.
  */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import { copyFolder, copyZipped, firstOf, hexOf, sampleOfFrames, startTap, until } from "./capture.mjs";
+import { copyFolder, copyZipped, firstOf, hexOf, sampleOfEvents, sampleOfFrames, startTap, until } from "./capture.mjs";
 import { recordUnusableSnapshot, refusedDeparture, saveVerdict, statusesWhileWaiting } from "./failure-fixtures.mjs";
+import { writeShardCounts } from "./job-fixtures.mjs";
 import { writeMachineFixtures } from "./machine-fixtures.mjs";
 
 const [dist, target] = process.argv.slice(2);
@@ -44,6 +47,10 @@ async function useEverything(namespace, name) {
   await kv.put(`${name}/配置`, namespace);
   await kv.compareAndSet(`${name}/ttl`, { type: "absent" }, "a day", { ttlMs: DAY_MS });
   await kv.put(`${name}/ephemeral`, name, { ephemeral: true });
+  // The updates and the second increment are logged with a lifetime rule.
+  for (const key of ["ttl", "ephemeral"]) await kv.update(`${name}/${key}`, () => "updated");
+  await kv.increment(`${name}/hits`);
+  await kv.increment(`${name}/hits`, 1, { ttlMs: DAY_MS });
   await Promise.all([1, 2].map((n) => kv.put(`${name}/swept/${n}`, "")));
   await kv.deletePrefix(`${name}/swept/`);
   await kv.put(`${name}/expired`, "", { ttlMs: 1 });
@@ -87,9 +94,18 @@ await deleteNamespaces("early");
 await Promise.all(Array.from({ length: 300 }, (_, n) => readers.shop.kv.put(`key/${n % 3}`, String(n))));
 for (const node of nodes) await until(async () => (await node.report()).snapshotIndex > 0);
 
+const leader = nodes.find((node) => node.state === "leader");
+const asOperator = { reply: "graft-operator.fixture.fixtures", noMux: true, timeout: 10_000 };
+const ask = async (verb, request) =>
+  (await tap.request(`graft.fixture.operator.${verb}.${leader.id}`, request, asOperator)).string();
+// A node traces from the first request on, so the second one gets the steps of the write between them.
+const traceRequest = JSON.stringify({ observer: "fixture", sentAtMs: 12.5, storeOf: leader.id, prefix: "early/" });
+await ask("trace", traceRequest);
+
 // The remaining writes come after the snapshot, so they are stored only in the log. A restarted node replays them, and
 // a watch can therefore resume from the cursors that are saved below.
 await operator.setLimits("shop", { sessions: 77 });
+const trace = await ask("trace", traceRequest);
 await deleteNamespaces("late");
 for (const [namespace, { kv, locks }] of Object.entries(readers)) {
   const { cursor } = await firstOf(kv.watch({ prefix: "late/" }));
@@ -124,11 +140,11 @@ const clients = (await operator.clients()).map(({ namespace, client, leaseId, is
   leaseId,
   isEvicted,
 }));
-const leader = nodes.find((node) => node.state === "leader");
-const asOperator = { reply: "graft-operator.fixture.fixtures", noMux: true, timeout: 10_000 };
-const status = (await tap.request(`graft.fixture.operator.status.${leader.id}`, "", asOperator)).string();
+const status = await ask("status", "");
 const addressed = { to: leader.id, ...(await exchange(/\.operator\.manage\./, () => operator.namespaces())) };
 const { clusterId, voters } = await leader.report();
+// The nodes publish the digests of their state once the log stands still.
+await until(() => sampleOfEvents(traffic).some((text) => JSON.parse(text).type === "digests"));
 copyZipped(await leader.dumpRecording(join(data, "recording.graft")), join(target, "recording.graft"));
 // Stop the nodes without closing the clients, so that the clients' leases remain in the data folders.
 for (const node of [...nodes.filter((node) => node !== leader), leader]) await node.close();
@@ -170,6 +186,8 @@ await restored.close();
 copyFolder(join(data, "restored"), join(target, "after-removal/restored"));
 
 const frames = sampleOfFrames(traffic);
+const events = sampleOfEvents(traffic);
+const applied = traffic.find(({ subject }) => /^graft\.fixture\.from\.\w+\.applied$/.test(subject)).hex;
 await recordUnusableSnapshot({ release, servers, data, target: join(target, "unusable-snapshot.graft") });
 const waits = await statusesWhileWaiting({ release, servers, data }, { tap, traffic });
 const manifest = {
@@ -179,14 +197,24 @@ const manifest = {
   listed,
   clients,
   status,
+  trace,
   waits,
   addressed,
   removal,
   departure,
   frames,
+  events,
+  applied,
 };
 writeFileSync(join(target, "manifest.json"), `${JSON.stringify(manifest, null, 2)}\n`);
 
 await writeMachineFixtures({ release, data, target: join(target, "typed") });
+await writeMachineFixtures({ release, data, target: join(target, "typed-level-3"), featureLevel: 3 });
+await writeShardCounts({ release, target: join(target, "job-records-with-counts.json") });
+
+// The second configuration revokes the key of `batch`.
+const natsConfig = [resolve(dist, "graft.js"), "nats-config", "--keys", join(data, "keys"), "--read-write"];
+for (const users of ["shop,batch", "shop"]) execFileSync(process.execPath, [...natsConfig, users]);
+copyFileSync(join(data, "keys/graft-keys.txt"), join(target, "graft-keys.txt"));
 rmSync(data, { recursive: true });
 process.exit(0);
