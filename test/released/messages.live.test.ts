@@ -120,7 +120,7 @@ describe("between an operator and a node of the latest release", () => {
     expect(items).toContainEqual(expect.objectContaining({ name: "shop" }));
   });
 
-  test("a request that names an incarnation is answered only by that process, and with the mark", async () => {
+  test("a request that names an incarnation is answered only by that process", async () => {
     const { servers } = await clusterOn(await Promise.all(voters.map(({ id }) => dataFolderOf(id))));
     const nats = await connect({ servers });
     onTestFinished(() => nats.close());
@@ -135,6 +135,6 @@ describe("between an operator and a node of the latest release", () => {
       const asOperator = { reply: `graft-operator.fixture.status.${id}`, noMux: true, timeout: 10_000 };
       await nats.request(`graft.fixture.operator.status.${id}`, "", asOperator);
     }
-    await expect.poll(() => replies).toEqual([`${addressed.to} @`]);
+    await expect.poll(() => replies).toEqual([`${addressed.to} {`]);
   });
 });

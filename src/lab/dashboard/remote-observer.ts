@@ -17,6 +17,7 @@ import { statusFrom } from "../../lib/operations/operator/node-status.ts";
 import { type TraceQuery, traceFrom } from "../../lib/operations/operator/trace.ts";
 import { DEFAULT_TIMING } from "../../lib/raft/core/types.ts";
 import { objectIn } from "../../lib/wire/json.ts";
+import { isName } from "../../lib/wire/names.ts";
 import { eventLine } from "../cluster/text/event-line.ts";
 import { FEED_PERIOD_MS, Feed, inBothLanguages } from "./feed.ts";
 import { touchesGap } from "./gaps.ts";
@@ -82,7 +83,8 @@ export class RemoteObserver {
     const onEvent = ({ subject, bytes }: LinkFrame): void => {
       const { testimony, clusterId } = objectIn(bytes, EVENT_BYTES_MAX) ?? {};
       const observation = parseObservation(eventSender(subject) ?? "", testimony);
-      if (observation !== null && !this.#isClosed && shown.shows(clusterId)) whys.handle(observation);
+      if (observation === null || this.#isClosed) return;
+      if (isName(clusterId) && shown.shows(clusterId)) whys.handle(observation);
     };
     this.#events = channel.link.subscribe(subscriptionToEvents(channel.cluster), onEvent, () => {
       this.#mayReadEvents = false;
@@ -159,7 +161,11 @@ export class RemoteObserver {
     if (this.feed.leaderships.at(-1)?.why !== null) return;
     this.#requests.send("status", EMPTY, ({ bytes }) => {
       const status = statusFrom(bytes);
-      if (status === null || !this.#shown.shows(status.report?.clusterId) || this.poller.isFromNonMember(status))
+      if (
+        status === null ||
+        !this.#shown.shows(status.report?.clusterId ?? null) ||
+        this.poller.isFromNonMember(status)
+      )
         return;
       const why = status.lastLeaderChange;
       if (why?.evidence) this.feed.explain(why, this.#timing.heartbeatMs);

@@ -29,9 +29,9 @@ export class ShownCluster {
     return this.#isConfirmed ? this.#id : null;
   }
 
-  /** Whether a message that states `clusterId` is shown. So is one that states none. */
-  shows(clusterId: unknown): boolean {
-    if (typeof clusterId !== "string") return true;
+  /** Whether a message that states `clusterId` is shown. So is one of a node that has no cluster yet. */
+  shows(clusterId: string | null): boolean {
+    if (clusterId === null) return true;
     this.#id ??= clusterId;
     return clusterId === this.#id;
   }

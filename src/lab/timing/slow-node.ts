@@ -42,18 +42,12 @@ export async function findSlowNode(
 }
 
 function slowFollower(reports: ReadonlyMap<NodeId, NodeDelays>, worstMs: number): SlowNode | null {
-  const trips = [...reports].flatMap(([leader, { rttMs, followers }]) =>
-    // A node of the previous release does not say to which follower its round trip went.
-    (followers ?? (rttMs === null ? [] : [{ node: null, rttMs, laggingRttMs: null }])).map((trip) => ({
-      leader,
-      ...trip,
-    })),
-  );
+  const trips = [...reports].flatMap(([leader, { followers }]) => followers.map((trip) => ({ leader, ...trip })));
   for (const { leader, node, laggingRttMs: ms } of trips) {
     // A much longer round trip that no other follower can be compared with may have another cause.
     if (ms === null || isMuchLonger(worstMs, ms)) continue;
     const others = trips.filter((trip) => trip.leader !== node && trip.node !== node);
-    if (node === null || !others.some((trip) => trip.leader === leader)) continue;
+    if (!others.some((trip) => trip.leader === leader)) continue;
     const othersMs = Math.ceil(Math.max(...others.map((trip) => trip.rttMs)));
     if (isMuchLonger(ms, othersMs)) return { node, measuredBy: "leaders", ms: Math.ceil(ms), othersMs };
   }

@@ -26,7 +26,7 @@ export function listKeys(state: StoreState, query: Decoded<ListKeys>, unloggedMs
     withValues: !query.keysOnly,
   });
   const entries = items.map((item) => ({ ...item, key: textOf(item.key), ...state.lifetimeOf(item.key, unloggedMs) }));
-  return { keys: { entries, more, hasLifetimes: true } };
+  return { keys: { entries, more } };
 }
 
 export const countKeys = ({ keys }: StoreState, { prefix }: Decoded<CountKeys>): StoreResult => ({

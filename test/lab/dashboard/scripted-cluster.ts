@@ -10,6 +10,7 @@ import { view } from "./scripted-page.ts";
 
 export const COMMITS_PER_SECOND = 20;
 
+const CLUSTER_ID = "own";
 const MEMBERS = ["n1", "n2", "n3"];
 const HEALTH = {
   stops: [],
@@ -55,6 +56,7 @@ export function scriptedCluster() {
       type: "trace",
       id,
       incarnation: "00",
+      clusterId: CLUSTER_ID,
       sentAtMs: nowMs,
       nowMs,
       members: MEMBERS,
@@ -153,12 +155,13 @@ export function scriptedCluster() {
         term: 2,
         campaign: "timeoutNow",
         previous: { node: "n1", term: 1 },
+        lastLedTerm: 1,
         silenceMs: 40,
         hint: null,
         askedMs: 10,
         health: HEALTH,
       };
-      events.push({ subject: "graft.c.events.n2", bytes: json({ testimony }) });
+      events.push({ subject: "graft.c.events.n2", bytes: json({ clusterId: CLUSTER_ID, testimony }) });
     },
   };
 }

@@ -6,11 +6,11 @@ import type { NodeDelays } from "../../../src/lib/operations/operator/node-delay
 type Times = Record<string, number>;
 
 /** `byLeader` has the round trips that each leader has measured, and `answerMs` those from the command. */
-function find(byLeader: Record<string, Times>, answerMs: Times = { n1: 1, n2: 1, n3: 1 }, isReleased = false) {
+function find(byLeader: Record<string, Times>, answerMs: Times = { n1: 1, n2: 1, n3: 1 }) {
   const reports = Object.keys(answerMs).map((id) => {
     const followers = Object.entries(byLeader[id] ?? {}).map(([node, rttMs]) => ({ node, rttMs, laggingRttMs: rttMs }));
     const rttMs = followers.length === 0 ? null : Math.max(...followers.map((trip) => trip.rttMs));
-    return [id, { rttMs, ...(!isReleased && { followers }) } as NodeDelays] as const;
+    return [id, { rttMs, followers } as NodeDelays] as const;
   });
   return findSlowNode(new Map(reports), async (id) => answerMs[id] ?? null);
 }
@@ -26,13 +26,13 @@ test.each([null, 3, 30])("a follower is not blamed for a time in which it alone 
     { node: "n2", rttMs: 2, laggingRttMs: 2 },
     { node: "n3", rttMs: 255, laggingRttMs: ms },
   ];
-  const reports = new Map(["n1", "n2", "n3"].map((id) => [id, { rttMs: null } as NodeDelays]));
+  const reports = new Map(["n1", "n2", "n3"].map((id) => [id, { rttMs: null, followers: [] } as NodeDelays]));
   reports.set("n1", { rttMs: 255, followers } as unknown as NodeDelays);
   expect(await findSlowNode(reports, async () => 1)).toBeNull();
 });
 
-test.each([false, true])("a leader that alone answers slowly is named (previous release: %s)", async (isReleased) => {
-  const found = await find({ n1: { n2: 240, n3: 240 } }, { n1: 270, n2: 31, n3: 33 }, isReleased);
+test("a leader that alone answers slowly is named", async () => {
+  const found = await find({ n1: { n2: 240, n3: 240 } }, { n1: 270, n2: 31, n3: 33 });
   expect(found).toEqual({ node: "n1", measuredBy: "command", ms: 270, othersMs: 33 });
 });
 

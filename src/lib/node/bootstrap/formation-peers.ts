@@ -91,7 +91,7 @@ export function hasAccepted({ self, peers }: PeerView, proposal: FormationPropos
   const { clusterId, featureLevel = 0 } = proposal;
   if (sameMember(member, self)) return true;
   const message = peers.get(member.id)?.message;
-  // An older release accepts a proposal without seeing its level.
+  // A founder may have been started again with a lower level after it accepted.
   if ((message?.featureLevel ?? 0) < featureLevel) return false;
   return message?.body.type === "bound" && message.body.clusterId === clusterId && sameMember(message.from, member);
 }

@@ -10,7 +10,7 @@
  *              2 | crc32 of the data u32 | largest length u32 | head (see backup-header.ts)    to `open`, from then on
  *              {"type":"error",...}
  *
- * `operator/addressing.ts` adds a field to each request, and a mark to each reply.
+ * `operator/addressing.ts` adds a field to each request.
  */
 import { reasonError } from "../../errors.ts";
 import { ByteReader, ByteWriter, MalformedBytes } from "../../platform/bytes.ts";
@@ -23,7 +23,7 @@ import { type BackupHeader, decodeHead, encodeHead } from "./backup-header.ts";
 export const BACKUP_VERB = "backup";
 /** The most data in one reply. */
 export const CHUNK_BYTES_MAX = 256 * 1024;
-/** The size of a reply to `read` without its data. */
+/** The size of a reply to `read` without its data. A node of the previous release adds a mark. */
 export const DATA_OVERHEAD_BYTES = 1 + REPLY_MARK_BYTES;
 /** A node answers `open` after this time at the latest. */
 export const OPEN_HOLD_MS = 250;

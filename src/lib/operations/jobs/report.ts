@@ -80,8 +80,7 @@ export interface JobsReport<Schedule = ScheduleReport> {
   readonly totals: JobTotals;
   readonly schedules: readonly Schedule[];
   readonly groups: readonly GroupReport[];
-  /** Nodes of the previous release do not send this. */
-  readonly findings?: ScheduleFindings;
+  readonly findings: ScheduleFindings;
 }
 
 export interface DetailedSchedule extends Omit<ScheduleReport, "futureRun"> {

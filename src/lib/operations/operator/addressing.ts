@@ -5,8 +5,7 @@
  *
  * So a request names the incarnation that it is for, and other processes stay silent.
  *
- * The addressee begins each reply with "@". Nothing here relies on that mark, but the tools of the previous release
- * drop a reply without it.
+ * A node of the previous release begins each reply to such a request with the mark "@", which the operator removes.
  */
 import type { NodeId } from "../../raft/core/types.ts";
 import { objectIn } from "../../wire/json.ts";
@@ -30,8 +29,6 @@ export const addressed = (request: Uint8Array, { incarnation }: Addressee): Uint
 /** Returns the incarnation that a request names, or undefined if the request is for every process that receives it. */
 export const incarnationIn = (request: Uint8Array, bytesMax: number): unknown =>
   objectIn(request, bytesMax)?.incarnation;
-
-export const marked = (reply: Uint8Array): Uint8Array => Buffer.concat([MARK, reply]);
 
 export const unmarked = (reply: Uint8Array): Uint8Array =>
   reply[0] === MARK[0] ? reply.subarray(REPLY_MARK_BYTES) : reply;

@@ -35,7 +35,6 @@ export async function requestClientFindings(
     return findingsFrom(reply) ?? {};
   } catch (error) {
     if (!isGraftError(error)) throw error;
-    // A node of the previous release does not know the verb.
-    return error.code === "INVALID_REQUEST" ? {} : { areClientsUnknown: true };
+    return { areClientsUnknown: true };
   }
 }

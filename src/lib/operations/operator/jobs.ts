@@ -87,7 +87,7 @@ const isView = shaped<JobsView>({
   }),
   schedules: listOf(isSchedule),
   groups: listOf(isGroup),
-  findings: optional(isScheduleFindings),
+  findings: isScheduleFindings,
 });
 
 function viewFrom(bytes: Uint8Array): JobsView | null {

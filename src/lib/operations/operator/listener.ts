@@ -14,7 +14,7 @@ import { onceLog, type TransportLog } from "../../nats/log.ts";
 import { isOperatorInbox, operatorVerb, subscriptionsToOperator } from "../../nats/subjects.ts";
 import type { Member } from "../../raft/core/types.ts";
 import { encodeMembersMessage, errorAnswer } from "../../wire/members-messages.ts";
-import { incarnationIn, marked } from "./addressing.ts";
+import { incarnationIn } from "./addressing.ts";
 
 /**
  * Serves one verb. `request` is the handler's own copy. The handler may call `reply` any number of times, and `reply`
@@ -44,8 +44,7 @@ export function listenToOperator(
     if (!isOperatorInbox(clusterName, reply)) return;
     const incarnation = incarnationIn(bytes, REQUEST_BYTES_MAX);
     if (incarnation !== undefined && incarnation !== self.incarnation) return;
-    const send = (answer: Uint8Array): boolean =>
-      link.publish(reply, incarnation === undefined ? answer : marked(answer));
+    const send = (answer: Uint8Array): boolean => link.publish(reply, answer);
     try {
       const verb = operatorVerb(subject);
       const handler = Object.hasOwn(verbs, verb) ? verbs[verb] : undefined;

@@ -1,7 +1,7 @@
 /** A node's answer to the operator's verb `delays`: its timeouts, and the worst delays that it has recently seen. */
 import { type NodeId, type Timing, WAIT_MS_MAX } from "../../raft/core/types.ts";
 import { objectIn } from "../../wire/json.ts";
-import { isNumber, listOf, optional, orNull, shaped } from "../../wire/json-checks.ts";
+import { isNumber, listOf, orNull, shaped } from "../../wire/json-checks.ts";
 import { isName } from "../../wire/names.ts";
 
 export interface FollowerDelay {
@@ -19,8 +19,8 @@ export interface NodeDelays {
   readonly setting: Omit<Timing, "earlyStartStepMs"> & { readonly leaseMs: number };
   readonly coveredMs: number;
   readonly rttMs: number | null;
-  /** The worst round trip to each follower. Nodes of the previous release do not send this. */
-  readonly followers?: readonly FollowerDelay[];
+  /** The worst round trip to each follower. */
+  readonly followers: readonly FollowerDelay[];
   readonly syncMs: number | null;
   readonly pauseMs: number | null;
 }
@@ -37,7 +37,7 @@ const isDelays = shaped<NodeDelays>({
   }),
   coveredMs: isSpan,
   rttMs: orNull(isSpan),
-  followers: optional(listOf(shaped<FollowerDelay>({ node: isName, rttMs: isSpan, laggingRttMs: orNull(isSpan) }))),
+  followers: listOf(shaped<FollowerDelay>({ node: isName, rttMs: isSpan, laggingRttMs: orNull(isSpan) })),
   syncMs: orNull(isSpan),
   pauseMs: orNull(isSpan),
 });

@@ -18,7 +18,7 @@ import {
   shaped,
 } from "../../wire/json-checks.ts";
 import { isName } from "../../wire/names.ts";
-import type { Why, WhyCause } from "../diagnostics/leader-change/explain.ts";
+import type { Why } from "../diagnostics/leader-change/explain.ts";
 import { isFormationWait, isMemoryUsage, isReport, isWhy } from "./status-checks.ts";
 
 /** All types of alarms. */
@@ -158,13 +158,6 @@ export interface NodeStatus {
 export const encodeStatus = (status: NodeStatus): Uint8Array =>
   Buffer.from(JSON.stringify({ type: "status", ...status }));
 
-/** Nodes of the previous release send these causes in `exactCause`, with `eventLoopBlocked` as the `cause`. */
-const EXACT_CAUSES: readonly WhyCause[] = ["overloaded", "lowMemory"];
-
-function withExactCause({ exactCause, ...why }: Why & { readonly exactCause?: unknown }): Why {
-  return { ...why, cause: EXACT_CAUSES.find((cause) => cause === exactCause) ?? why.cause };
-}
-
 const USAGE = {
   keys: isCount,
   bytes: isNumber,
@@ -202,12 +195,5 @@ const isStatus = shaped<NodeStatus>({
 /** Returns null for any other message. */
 export function statusFrom(bytes: Uint8Array): NodeStatus | null {
   const { type, ...status } = objectIn(bytes) ?? {};
-  if (type !== "status" || !isStatus(status)) return null;
-  // Nodes of the previous release report a hung disk as `catchingUp`, together with the alarm.
-  const isHung = status.notReady === "catchingUp" && status.alarms.some((alarm) => alarm.type === "diskHung");
-  return {
-    ...status,
-    notReady: isHung ? "diskHung" : status.notReady,
-    lastLeaderChange: status.lastLeaderChange && withExactCause(status.lastLeaderChange),
-  };
+  return type === "status" && isStatus(status) ? status : null;
 }

@@ -8,7 +8,7 @@ import { configurationIn } from "../../raft/core/state.ts";
 import type { NodeId, Timing } from "../../raft/core/types.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import { objectIn } from "../../wire/json.ts";
-import { isNumber, isText, listOf, oneOf, optional, shaped } from "../../wire/json-checks.ts";
+import { isNumber, isText, listOf, oneOf, shaped } from "../../wire/json-checks.ts";
 import { isName } from "../../wire/names.ts";
 import type { NodeTrace } from "../diagnostics/trace/node-tracer.ts";
 import type { Tracing } from "../diagnostics/trace/tracing.ts";
@@ -32,8 +32,7 @@ export interface TraceReply extends NodeTrace {
   readonly type: "trace";
   readonly id: NodeId;
   readonly incarnation: string;
-  /** Nodes of the previous release do not send this. */
-  readonly clusterId?: string;
+  readonly clusterId: string;
   readonly sentAtMs: number;
   readonly nowMs: number;
   readonly members: readonly NodeId[];
@@ -90,7 +89,7 @@ const isTraceReply = shaped<TraceReply>({
   type: oneOf("trace"),
   id: isName,
   incarnation: isText,
-  clusterId: optional(isName),
+  clusterId: isName,
   sentAtMs: isNumber,
   nowMs: isNumber,
   members: listOf(isName),

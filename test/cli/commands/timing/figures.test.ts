@@ -134,8 +134,15 @@ test("the chart of graft timing has bars in proportion to their figures, and the
 test("graft timing --measure shows the worst delay of any node, and the time that its record covers", async () => {
   const setting = { electionTimeoutMinMs: 500, electionTimeoutMaxMs: 1000, heartbeatMs: 50, leaseMs: 250 };
   const reports = [
-    { setting, coveredMs: 40_000, rttMs: 79.2, syncMs: 5, pauseMs: 120 },
-    { setting, coveredMs: 90_000, rttMs: null, syncMs: 20, pauseMs: 30 },
+    {
+      setting,
+      coveredMs: 40_000,
+      rttMs: 79.2,
+      followers: [{ node: "n2", rttMs: 79.2, laggingRttMs: null }],
+      syncMs: 5,
+      pauseMs: 120,
+    },
+    { setting, coveredMs: 90_000, rttMs: null, followers: [], syncMs: 20, pauseMs: 30 },
   ];
   const nodes = ["n1", "n2"].map((id) => ({ id, detail: { id, report: { voters: ["n1", "n2"] } } }));
   vi.spyOn(statuses, "requestStatus").mockResolvedValue({ state: "healthy", leader: "n1", nodes } as never);

@@ -56,7 +56,7 @@ test.each([
   expect([proposer.configuration().featureLevel, proposer.lastMessage().featureLevel]).toEqual([founded, founded]);
 });
 
-test("a proposer does not count a founder that accepts without confirming the level, as an older release does", () => {
+test("a proposer does not count a founder that has accepted, but no longer confirms the level", () => {
   const proposer = node();
   proposer.receive(b, { type: "free" }, 4);
   proposer.receive(b, BOUND);

@@ -55,25 +55,28 @@ test("the operator gets the answer of the current member, not that of a faster, 
 });
 
 test.each([
-  ["names no incarnation with a plain reply", "{}", "{}"],
-  ["names its incarnation with the mark that the previous release requires", '{"incarnation":"00"}', "@{}"],
-])("a node answers a request that %s", async (_, request, expected) => {
+  ["no incarnation", "{}"],
+  ["its incarnation", '{"incarnation":"00"}'],
+])("a node answers a request that names %s with a plain reply", async (_, request) => {
   const nats = new MemoryNats(realClock);
   listen(nats, statusOf("n1"), async () => "{}");
   const link = nats.connect();
   const answer = new Promise((resolve) => link.subscribe("graft-operator.graft.a", resolve, expect.fail));
   link.publish("graft.graft.operator.manage.n1", Buffer.from(request), "graft-operator.graft.a");
-  expect(Buffer.from((await answer).bytes).toString()).toBe(expected);
+  expect(Buffer.from((await answer).bytes).toString()).toBe("{}");
 });
 
-test("the operator accepts a reply without the mark", async () => {
-  const nats = new MemoryNats(realClock);
-  const link = nats.connect();
-  link.subscribe("graft.graft.operator.manage.n1", ({ reply }) => link.publish(reply, Buffer.from("plain")));
-  const channel = new OperatorChannel(nats.connect(), "graft");
-  const answer = await channel.request("manage", addresseeOf(statusOf("n1")), EMPTY, PATIENCE_MS);
-  expect(Buffer.from(answer).toString()).toBe("plain");
-});
+test.each(["plain", "@plain"])(
+  "the operator accepts a reply with or without the previous release's mark: %s",
+  async (text) => {
+    const nats = new MemoryNats(realClock);
+    const link = nats.connect();
+    link.subscribe("graft.graft.operator.manage.n1", ({ reply }) => link.publish(reply, Buffer.from(text)));
+    const channel = new OperatorChannel(nats.connect(), "graft");
+    const answer = await channel.request("manage", addresseeOf(statusOf("n1")), EMPTY, PATIENCE_MS);
+    expect(Buffer.from(answer).toString()).toBe("plain");
+  },
+);
 
 test("after the leader is replaced by a new node with the same id, an operator's next change succeeds without a retry", async () => {
   useFakeHostTime({ toFake: ["setTimeout", "clearTimeout", "performance"] });

@@ -155,7 +155,7 @@ export interface LeaderTerm {
 
 /** `lastKnown` is the latest earlier leader that is known. The new leader's log may show that another came after it. */
 export function explain(leads: Leads, lastKnown: LeaderTerm | null, all: readonly Observation[]): Why {
-  const previous = lastKnown !== null && lastKnown.term >= (leads.lastLedTerm ?? 0) ? lastKnown : null;
+  const previous = lastKnown !== null && lastKnown.term >= leads.lastLedTerm ? lastKnown : null;
   const lost = previous === null ? null : lostBy(previous, all);
   const ended = previous === null ? null : endOf(previous, leads, lost, all);
   const missed = missedInChange(leads, lost, missedInTerm(previous, all));
@@ -223,14 +223,12 @@ const provisional = (cause: WhyCause, node: NodeId | null): Verdict => ({ ...bla
 
 function verdictOn(known: Facts): Verdict {
   const { leads, previous, lost, ended } = known;
-  if (previous === null) return blame(isFirstElection(leads) ? "firstElection" : "unknown", null);
+  if (previous === null) return blame(leads.lastLedTerm === 0 ? "firstElection" : "unknown", null);
   if (ended?.how === "crashed") return endedVerdict(ended);
   if (lost !== null) return fromOwnReport(known, lost);
   if (ended !== null) return endedVerdict(ended);
   return fromSilence(known, previous);
 }
-
-const isFirstElection = ({ term, lastLedTerm }: Leads): boolean => term === 1 || lastLedTerm === 0;
 
 const isDiskError = (code: string | null): boolean => code === "STORAGE_FAILED" || code === "DATA_FOLDER_LOST";
 
@@ -391,8 +389,7 @@ function endWithin(id: NodeId, { fromMs, untilMs }: TimeSpan, { leads, all }: Fa
 }
 
 /** Returns whether the leader had been doing without this node before it lost its quorum. */
-const wasAbsent = (id: NodeId, { node, answering }: Lost): boolean =>
-  id !== node && answering !== undefined && !answering.includes(id);
+const wasAbsent = (id: NodeId, { node, answering }: Lost): boolean => id !== node && !answering.includes(id);
 
 /**
  * Returns whether an absent node came back during the outage, while the nodes that had been answering have not reported
@@ -401,7 +398,7 @@ const wasAbsent = (id: NodeId, { node, answering }: Lost): boolean =>
 function endedByNewcomer({ leads, previous, missed, all }: Facts, lost: Lost): boolean {
   const fromMs = lost.atMs - (lost.quorumSilenceMs ?? 0);
   const starts = all.filter(({ type, atMs }) => type === "started" && atMs > fromMs && atMs <= leads.atMs);
-  const hasReport = [leads, ...missed].some(({ node }) => lost.answering?.includes(node));
+  const hasReport = [leads, ...missed].some(({ node }) => lost.answering.includes(node));
   // A node that had lost NATS delivers its earlier report when it comes back.
   const reports = [leads, ...missedInTerm(previous, all)];
   return !hasReport && [...starts, ...reports].some(({ node }) => wasAbsent(node, lost));

@@ -79,7 +79,7 @@ export type Observation =
       /** The most recent leader that the node has known since it started, which may be the node itself. */
       readonly previous: { readonly node: NodeId; readonly term: Term } | null;
       /** The term of the last entry that an earlier leader wrote into the node's log, or 0 if there is none. */
-      readonly lastLedTerm?: Term;
+      readonly lastLedTerm: Term;
       /**
        * How long that leader had been silent when the campaign began. Null if the node never had contact, or was that
        * leader.
@@ -100,7 +100,7 @@ export type Observation =
       /** The time since the node sent the latest heartbeat round that a majority answered. */
       readonly quorumSilenceMs: number | null;
       /** The other voters that were still answering at that round. */
-      readonly answering?: readonly NodeId[];
+      readonly answering: readonly NodeId[];
       /** The last leadership transfer that the node began in this term. */
       readonly transfer: { readonly to: NodeId; readonly by: TransferBy } | null;
       /** The round-trip time to NATS at that moment, or null if it was not measured. */

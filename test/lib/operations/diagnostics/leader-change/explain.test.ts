@@ -34,6 +34,7 @@ const leads = (more: Partial<Leads> = {}): Leads => ({
   term: 2,
   campaign: "electionTimeout",
   previous: { node: "n1", term: 1 },
+  lastLedTerm: 1,
   silenceMs: 800,
   hint: null,
   askedMs: 10,
@@ -41,7 +42,15 @@ const leads = (more: Partial<Leads> = {}): Leads => ({
   ...more,
 });
 
-const led: Leads = leads({ node: "n1", boot: "b1", atMs: T - 60_000, term: 1, previous: null, silenceMs: null });
+const led: Leads = leads({
+  node: "n1",
+  boot: "b1",
+  atMs: T - 60_000,
+  term: 1,
+  previous: null,
+  lastLedTerm: 0,
+  silenceMs: null,
+});
 
 const lost = (more: Partial<Lost> = {}): Lost => ({
   type: "lost",
@@ -52,6 +61,7 @@ const lost = (more: Partial<Lost> = {}): Lost => ({
   cause: "heardHigherTerm",
   errorCode: null,
   quorumSilenceMs: null,
+  answering: ["n2", "n3"],
   transfer: null,
   natsEchoMs: null,
   health: HEALTHY,
@@ -601,7 +611,6 @@ describe("the cause of a leader change", () => {
   test.each([
     ["the log is empty, after elections that failed", { term: 3, lastLedTerm: 0 }, "firstElection"],
     ["the log has entries of an earlier leader", { term: 3, lastLedTerm: 2 }, "unknown"],
-    ["an older node wins a later term", { term: 3 }, "unknown"],
   ])("is derived from the log if the previous leader is not known and %s", (_, more, cause) => {
     const won = leads({ previous: null, ...more });
     expect(explain(won, null, [won])).toMatchObject({ cause, previous: null, blamed: [], final: true });
@@ -804,7 +813,7 @@ describe("an observation about a leader change that arrives over NATS", () => {
     const whole: Observation[] = [led, lost(), missed("n1"), { type: "started", node: "n1", boot: "b", atMs: 1 }];
     for (const one of whole)
       for (const key of Object.keys(one))
-        for (const wrong of [undefined, {}, [], "a b", Number.NaN, "x".repeat(65)])
+        for (const wrong of [undefined, {}, key === "answering" ? [7] : [], "a b", Number.NaN, "x".repeat(65)])
           expect(parseObservation("n1", { ...one, [key]: wrong }), `${one.type}.${key}`).toBeNull();
   });
 
