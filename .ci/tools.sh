@@ -11,7 +11,19 @@ install_debian_packages() (
   DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$@"
 )
 
-# Each version of Node gets a folder that can be put on PATH.
+# install_if_changed FOLDER INPUTS COMMAND... runs a command that fills the folder, unless it has already succeeded with
+# the same text of inputs and the same install scripts.
+install_if_changed() {
+  local stamp=$1/.installed-from digest
+  digest=$(cat - .ci/install .ci/tools.sh <<<"$2" | sha256sum)
+  shift 2
+  [ -f "$stamp" ] && [ "$(<"$stamp")" = "$digest" ] && return
+  rm -f "$stamp"
+  "$@"
+  echo "$digest" >"$stamp"
+}
+
+# Each version of Node gets a folder that can be put on PATH. npx downloads a version only if its cache lacks it.
 install_nodes() {
   local version executable
   for version in "$@"; do

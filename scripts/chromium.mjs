@@ -2,12 +2,14 @@
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 
+/** The headless shell comes first. It has no windows to draw, so a new page takes about a third of the CPU time. */
+const NAMES = ["chromium-headless-shell", "chromium", "chromium-browser"];
+
+const FOLDERS = (process.env.PATH ?? "").split(delimiter);
+
 /** The path of Chromium, or null if there is none. */
 export const CHROMIUM =
-  (process.env.PATH ?? "")
-    .split(delimiter)
-    .flatMap((folder) => ["chromium", "chromium-browser"].map((name) => join(folder, name)))
-    .find((path) => existsSync(path)) ?? null;
+  NAMES.flatMap((name) => FOLDERS.map((folder) => join(folder, name))).find((path) => existsSync(path)) ?? null;
 
 /** With these flags, the browser needs no graphics card and makes no requests of its own. */
 const FLAGS = [
