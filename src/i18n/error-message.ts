@@ -138,13 +138,14 @@ const BY_STEP = new Map<unknown, MessageKey>([
   ["rescue", "backupError.rescueUnfinished"],
 ]);
 
-/** The messages of TOO_LARGE that name a key or an election, keyed by `what`. */
+/** The messages of TOO_LARGE that name a key, a prefix or an election, keyed by `what`. */
 const BY_OVERSIZED = new Map<unknown, MessageKey>([
   ["value", "tooLarge.value"],
   ["expectedValue", "tooLarge.expectedValue"],
   ["write", "tooLarge.write"],
   ["transaction", "tooLarge.transaction"],
   ["electionValue", "tooLarge.electionValue"],
+  ["list", "tooLarge.list"],
 ]);
 
 /** NODE_STOPPED has a `reason` when it reports a crashed worker, and none when it rejects a call. */

@@ -428,6 +428,8 @@ export const EN = {
     "the write of the key {key}, with its expected value, has {bytes} {bytes|byte|bytes}, but the limit is {allowedBytes}; nothing was executed.",
   "tooLarge.transaction":
     "the transaction, whose largest value is for the key {key}, has {bytes} {bytes|byte|bytes}, but the limit is {allowedBytes}; nothing was executed.",
+  "tooLarge.list":
+    "the list of the prefix {prefix} exceeds the limit of {allowedBytes} {allowedBytes|byte|bytes}; pass after: null to read it in pages.",
   "tooLarge.electionValue":
     "the value for the election {name} has {bytes} {bytes|byte|bytes}, but the limit is {allowedBytes}; nothing was executed.",
   "error.SESSION_EXPIRED": "the session of this client has expired; the command was not executed. Try again.",

@@ -398,6 +398,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "tooLarge.write": "对键 {key} 的写入连同期望值共有 {bytes} 字节，超过上限 {allowedBytes} 字节，命令没有执行。",
   "tooLarge.transaction":
     "事务（其中最大的值属于键 {key}）有 {bytes} 字节，超过上限 {allowedBytes} 字节，命令没有执行。",
+  "tooLarge.list": "前缀 {prefix} 的列表超过上限 {allowedBytes} 字节；请传入 after: null，分页读取。",
   "tooLarge.electionValue": "选举 {name} 的值有 {bytes} 字节，超过上限 {allowedBytes} 字节，命令没有执行。",
   "error.SESSION_EXPIRED": "集群已不再保留此客户端的会话，命令没有执行；请重试。",
   "error.LOCK_LOST": "已不再持有 {name}，它可能已被其他客户端获得。",

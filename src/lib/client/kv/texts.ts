@@ -7,8 +7,10 @@ export async function textsUnder(
   signal?: AbortSignal,
 ): Promise<Map<string, string>> {
   const texts = new Map<string, string>();
-  for (let page = await kv.list({ prefix, signal }); ; page = await kv.list({ prefix, signal, after: page.next })) {
+  for (let after: string | null = ""; after !== null; ) {
+    const page = await kv.list({ prefix, signal, after });
     for (const entry of page.items) texts.set(entry.key, entry.string());
-    if (page.next === null) return texts;
+    after = page.next;
   }
+  return texts;
 }

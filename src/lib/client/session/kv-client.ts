@@ -1,6 +1,6 @@
 /** The client of the built-in key-value store. It validates arguments and encodes them for a `CommandClient`. */
 
-import { invalidOption, isRecord } from "../../errors.ts";
+import { GraftError, invalidOption, isRecord } from "../../errors.ts";
 import { checkedStoreOptions } from "../../platform/unknown-options.ts";
 import type { Consistency } from "../../raft/ports/client-listener.ts";
 import { textOf } from "../../store/keys/bytes.ts";
@@ -56,9 +56,12 @@ export interface Page<Item> {
   readonly next: string | null;
 }
 
-/** A page, with the revision at which it was read. */
+/** A page or a whole list, with the revision at which it was read. */
 export interface ListPage<Item> extends Page<Item> {
-  /** The revision at which the page was read. It shows every change up to that revision, and no later one. */
+  /**
+   * A page shows every change up to this revision, and no later one. A whole list has the revision of its first page,
+   * and its later items may be newer.
+   */
   readonly revision: number;
 }
 
@@ -135,9 +138,10 @@ export class KvClient {
   }
 
   /**
-   * Returns one page of entries, ordered by the bytes of their keys. Each page is a separate read, so the store may
-   * change between two pages. A string as the first argument is the prefix.
-   * @throws GraftError INVALID_OPTION, and the errors of `CommandClient.query`
+   * Returns entries, ordered by the bytes of their keys. A string as the first argument is the prefix. If the options
+   * have `limit` or `after`, even as undefined, it returns one page. Otherwise it reads all pages, up to 64 MiB. Each
+   * page is a separate read with its own timeout, so the store may change between two pages.
+   * @throws GraftError INVALID_OPTION, TOO_LARGE, and the errors of `CommandClient.query`
    * @example
    * const { items, next } = await kv.list("config/", { limit: 100 });
    * if (next !== null) await kv.list({ prefix: "config/", limit: 100, after: next });
@@ -146,7 +150,7 @@ export class KvClient {
     prefixOrOptions?: string | ListOptions,
     options?: Omit<ListOptions, "prefix">,
   ): Promise<ListPage<StoredEntry>> {
-    return this.#page(listOptions(prefixOrOptions, options), true);
+    return this.#list(listOptions(prefixOrOptions, options), true);
   }
 
   /** Works like `list`, but leaves out the values. */
@@ -154,8 +158,24 @@ export class KvClient {
     prefixOrOptions?: string | ListOptions,
     options?: Omit<ListOptions, "prefix">,
   ): Promise<ListPage<KvKey>> {
-    const page = await this.#page(listOptions(prefixOrOptions, options), false);
+    const page = await this.#list(listOptions(prefixOrOptions, options), false);
     return { ...page, items: page.items.map(({ key, revision }) => ({ key, revision })) };
+  }
+
+  /** A loop over pages may begin with `after: undefined`, so the name of an option decides, and not its value. */
+  async #list(options: ListOptions, withValues: boolean): Promise<ListPage<StoredEntry>> {
+    const { prefix = "", consistency = "linearizable", signal } = options;
+    const isPaged = "limit" in options || "after" in options;
+    const first = await this.#page(options, withValues);
+    if (isPaged) return first;
+    const items: StoredEntry[] = [];
+    let bytes = 0;
+    for (let page = first; ; page = await this.#page({ prefix, consistency, signal, after: page.next }, withValues)) {
+      for (const { key, value } of page.items) bytes += Buffer.byteLength(key) + value.length;
+      if (bytes > LIST_BYTES_MAX) throw listTooLarge(prefix, bytes);
+      items.push(...page.items);
+      if (page.next === null) return { items, next: null, revision: first.revision };
+    }
   }
 
   async #page(options: ListOptions, withValues: boolean): Promise<ListPage<StoredEntry>> {
@@ -179,6 +199,16 @@ export class KvClient {
     const outcome = await this.#client.query(encodeQuery(query), consistency, { signal });
     return { result: checkedResult(outcome, "INVALID_REQUEST"), revision: outcome.index };
   }
+}
+
+/** The most bytes of keys and values in a whole list. */
+const LIST_BYTES_MAX = 64 * 1024 * 1024;
+
+function listTooLarge(prefix: string, bytes: number): GraftError {
+  const message =
+    `the list of the prefix ${JSON.stringify(prefix)} has more than ${LIST_BYTES_MAX} bytes; ` +
+    "to read it in pages, pass after: null, and then the next of each page";
+  return new GraftError("TOO_LARGE", message, { what: "list", prefix, bytes, allowedBytes: LIST_BYTES_MAX });
 }
 
 const LIST_OPTIONS = ["prefix", "after", "limit", "consistency", "signal"] as const;

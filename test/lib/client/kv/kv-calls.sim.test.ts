@@ -205,7 +205,7 @@ test(
     await fill(client, 1100);
     const revision = await kv.put("q", "");
     expect([await kv.count({ prefix: "p/" }), await kv.count()]).toEqual([1100, 1101]);
-    const first = await kv.listKeys("p/");
+    const first = await kv.listKeys("p/", { after: null });
     const second = await kv.list("p/", { after: present(first.next) });
     expect([first.items.length, second.items.length, second.next]).toEqual([1000, 100, null]);
     expect([first.revision, second.revision]).toEqual([revision, revision]);

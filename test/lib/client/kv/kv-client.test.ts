@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { textsUnder } from "../../../../src/lib/client/kv/texts.ts";
 import { KvClient } from "../../../../src/lib/client/session/kv-client.ts";
 import { SessionClient, type SessionClientDeps } from "../../../../src/lib/client/session/session-client.ts";
 import type { Reply } from "../../../../src/lib/client/session/transport.ts";
@@ -383,4 +384,25 @@ test("a raw command or query that is too large is refused with its size and the 
   await expect(cluster.commands().execute(large)).rejects.toMatchObject(refusal);
   await expect(cluster.commands().query(large, "linearizable")).rejects.toMatchObject(refusal);
   expect(cluster.sent).toEqual([]);
+});
+
+test("a whole list ends at 64 MiB, whereas its keys alone and the library's own loop can be read", async () => {
+  const client = new Cluster().client();
+  const value = new Uint8Array(VALUE_BYTES_MAX);
+  const fitting = Math.floor((64 * 1024 * 1024) / (VALUE_BYTES_MAX + "p/100".length));
+  for (let n = 0; n < fitting; n += 1) await client.put(`p/${100 + n}`, value);
+  expect((await client.list("p/")).items.length).toBe(fitting);
+  await client.put("p/999", value);
+  expect(
+    await client.list("p/").then(
+      () => null,
+      (error: unknown) => error,
+    ),
+  ).toMatchObject({
+    code: "TOO_LARGE",
+    message: expect.stringContaining("pass after: null"),
+    values: { what: "list", prefix: "p/", allowedBytes: 64 * 1024 * 1024 },
+  });
+  expect((await client.listKeys("p/")).items.length).toBe(fitting + 1);
+  expect((await textsUnder(client, "p/")).size).toBe(fitting + 1);
 });
