@@ -2,6 +2,7 @@
  * `update` on JSON keys keeps what its function cannot see, or refuses. In these tests, the fields that the schema does
  * not know begin with `_`.
  */
+import { isDeepStrictEqual } from "node:util";
 import { describe, expect, test } from "vitest";
 import { z } from "zod";
 import type { InputSchema } from "../../../../src/lib/store/machine/definition.ts";
@@ -61,8 +62,6 @@ const B = { n: 2, _: "b" };
 const TEA = { name: "tea", n: 1, _: "a gift" };
 const MILK = { name: "milk", n: 2, _: "cold" };
 const SALT = { name: "salt", n: 3 };
-const numbered = (items: Doc[]): Doc[] => items.map((item, at) => ({ ...item, id: at + 1 }));
-const event = (at: number): Doc => ({ level: "info", at, from: { host: "a", _: at } });
 const raised = (item: Doc): Doc => ({ ...item, n: item.n + 1 });
 const renamed = ({ old, ...rest }: Doc): Doc => ({ ...strip(rest), n: old ?? rest.n });
 const camelCased = z
@@ -73,18 +72,21 @@ let draws = 0;
 describe("when a schema strips fields from a stored value, update()", () => {
   testRows<object>([
     {
+      what: "keeps the fields of the whole value, whatever it returns",
+      stored: { id: 1, ...A },
+      compute: () => ({ id: 2 }),
+      written: { id: 2, _: "a" },
+    },
+    {
       what: "keeps unknown fields at each level",
       stored: { ...A, inner: B },
-      compute: () => ({ n: 5, inner: { n: 6 } }),
-      written: { n: 5, _: "a", inner: { n: 6, _: "b" } },
+      compute: ({ inner }) => ({ n: 5, inner: raised(inner) }),
+      written: { n: 5, _: "a", inner: raised(B) },
     },
     {
       what: "does not bring back what it has deleted",
       stored: { ...A, inner: B },
-      compute: (value) => {
-        delete value.inner;
-        return value;
-      },
+      compute: ({ inner: _, ...rest }) => rest,
       written: A,
     },
     {
@@ -93,150 +95,54 @@ describe("when a schema strips fields from a stored value, update()", () => {
       compute: (items) => [{ n: 3 }, ...items.reverse()],
       written: [{ n: 3 }, B, A],
     },
-    { what: "removes an item", stored: [A, B], compute: (items) => items.slice(1), written: [B] },
     {
-      what: "keeps the fields of an item that it changes in place",
+      what: "keeps the fields of an item that it changes in place, also if the schema freezes it",
       stored: [TEA],
+      schema: z.array(z.object({ name: z.string(), n: z.number() }).readonly()),
       compute: ([item]) => [Object.assign(item, { name: "coffee" })],
       written: [{ ...TEA, name: "coffee" }],
     },
     {
-      what: "recognises unchanged copies",
-      stored: [A, B],
-      compute: (items) => structuredClone(items).reverse(),
-      written: [B, A],
+      what: "keeps the fields of each object in a transfer",
+      stored: { a: A, b: B },
+      compute: ({ a, b }) => ({ a: { ...a, n: 2 }, b: Object.assign({}, b, { n: 1 }) }),
+      written: { a: { ...A, n: 2 }, b: { ...B, n: 1 } },
     },
     {
-      what: "recognises changed copies by their texts",
-      stored: { items: [TEA, MILK] },
-      schema: z.object({ items: z.array(z.object({ name: z.string(), n: z.number() })) }),
-      compute: ({ items }) => ({ items: items.map(raised).reverse() }),
-      written: { items: [MILK, TEA].map(raised) },
+      what: "gives a merged object the fields of both, and lets the later one win",
+      stored: { a: { ...A, _a: 1 }, b: B },
+      compute: ({ a, b }) => ({ both: { ...a, ...b } }),
+      written: { both: { ...B, _a: 1 } },
     },
     {
-      what: "recognises a changed copy by its id, and keeps the fields of the objects in it",
-      stored: [{ id: 1, ...TEA, inner: [B] }],
-      compute: (items) => [{ ...structuredClone(items[0]), name: "coffee" }],
-      written: [{ id: 1, ...TEA, name: "coffee", inner: [B] }],
+      what: "lets the whole value win over defaults that are spread before it",
+      stored: { ...A, defaults: B },
+      compute: (value) => ({ ...value.defaults, ...value }),
+      written: { ...A, defaults: B },
     },
     {
-      what: "replaces an item with one that has another id",
-      stored: [{ id: 1, ...TEA }],
-      compute: () => [{ id: 2, name: "milk", n: 1 }],
-      written: [{ id: 2, name: "milk", n: 1 }],
+      what: "does not take the spread of an item without unknown fields for a new object",
+      stored: [TEA, SALT],
+      compute: (items) => items.slice(1).map(raised),
+      written: [raised(SALT)],
+    },
+    {
+      what: "removes an item and adds an object of another kind",
+      stored: { items: [TEA], log: [] },
+      compute: () => ({ items: [], log: [{ action: "removed" }] }),
+      written: { items: [], log: [{ action: "removed" }] },
+    },
+    {
+      what: "removes an item whose unknown field holds an object like a new one",
+      stored: { items: [{ n: 1, _: { action: "added", by: { action: "import" } } }], log: [] },
+      compute: () => ({ items: [], log: [{ action: "removed" }] }),
+      written: { items: [], log: [{ action: "removed" }] },
     },
     {
       what: "replaces an item that has no unknown fields",
       stored: [TEA, { name: "milk" }],
       compute: ([tea]) => [tea, { name: "salt" }],
       written: [TEA, { name: "salt" }],
-    },
-    { what: "refuses a new item that may be a changed copy", stored: [TEA], compute: () => [{ name: "salt", n: 1 }] },
-    { what: "refuses a copy with a new id", stored: [{ id: 1, ...TEA }], compute: ([item]) => [{ ...item, id: 2 }] },
-    {
-      what: "does not take an item for another whose texts it shares",
-      stored: [{ userId: 1, ...TEA }],
-      compute: () => [{ userId: 2, name: "tea", n: 1 }],
-    },
-    {
-      what: "refuses a copy that has come to look like another item",
-      stored: [{ n: 1 }, B],
-      compute: (items) => items.map(raised),
-    },
-    {
-      what: "refuses to guess which of two equal items is left",
-      stored: [A, { ...A, _: "b" }],
-      compute: (items) => [{ ...items[1] }],
-    },
-    {
-      what: "refuses a copy in another array",
-      stored: { open: [TEA], done: [] },
-      compute: ({ open }) => ({ open: [], done: open.map(raised) }),
-    },
-    {
-      what: "refuses a copy in another array whose text has changed",
-      stored: { open: [TEA], done: [] },
-      compute: ({ open }) => ({ open: [], done: [{ ...open[0], name: "tea (done)" }] }),
-    },
-    {
-      what: "refuses a changed copy of the item that has left a shifted list",
-      stored: { open: [TEA, MILK], done: [] },
-      compute: ({ open }) => ({ open: [open[1], SALT], done: [{ ...open[0], name: "tea (done)" }] }),
-    },
-    {
-      what: "refuses copies whose ids it has renumbered",
-      stored: numbered([TEA, MILK, SALT]),
-      compute: (items) => numbered(items.slice(1)),
-    },
-    {
-      what: "refuses renumbered copies of which another text has changed too",
-      stored: numbered([TEA, MILK].map((item) => ({ ...item, state: "open" }))),
-      compute: (items) => numbered([{ ...items[1], state: "first" }]),
-    },
-    {
-      what: "refuses renumbered copies that have no texts",
-      stored: numbered([A, B]),
-      compute: (items) => numbered(items.reverse()),
-    },
-    {
-      what: "refuses renumbered copies behind a new item",
-      stored: numbered([A, B]),
-      compute: (items) => numbered([{ n: 9 }, ...items]),
-    },
-    {
-      what: "keeps the fields of items that it renumbers in place",
-      stored: numbered([TEA, MILK]),
-      compute: (items) => [Object.assign(items[1], { id: 1 })],
-      written: numbered([MILK]),
-    },
-    {
-      what: "trusts the ids if a count becomes that of another item",
-      stored: numbered([A, B]),
-      compute: (items) => items.map(raised),
-      written: numbered([A, B]).map(raised),
-    },
-    {
-      what: "trusts the ids if two items exchange a state",
-      stored: numbered([
-        { ...TEA, state: "open" },
-        { ...MILK, state: "done" },
-      ]),
-      compute: (items) => items.map((item: Doc) => ({ ...item, state: item.state === "open" ? "done" : "open" })),
-      written: numbered([
-        { ...TEA, state: "done" },
-        { ...MILK, state: "open" },
-      ]),
-    },
-    {
-      what: "refuses an object with another id, even if all its other fields have changed",
-      stored: { owner: { id: "ann", _: "admin", rights: A } },
-      compute: () => ({ owner: { id: "bob", rights: { n: 2 } } }),
-    },
-    {
-      what: "refuses an object with another id that may be a copy",
-      stored: { owner: { id: "ann", ...TEA } },
-      compute: ({ owner }) => ({ owner: { ...owner, id: "bob" } }),
-    },
-    {
-      what: "refuses an object with another id that has kept one of its other fields",
-      stored: { id: 1, ...TEA },
-      compute: (value) => ({ ...raised(value), id: 2 }),
-    },
-    {
-      what: "refuses a whole value with another id, even if all its other fields have changed",
-      stored: { id: 1, n: 5, _: "a" },
-      compute: (value) => ({ ...value, id: 2, n: 6 }),
-    },
-    {
-      what: "refuses an object with another id that has no other field",
-      stored: { last: { id: 1, _: "a" } },
-      compute: ({ last }) => ({ last: { ...last, id: 2 } }),
-    },
-    {
-      what: "keeps the fields of an object whose text it changes",
-      stored: { first: TEA, second: MILK },
-      compute: (value) => ({ ...value, first: { ...value.first, name: "salt" } }),
-      written: { first: { ...TEA, name: "salt" }, second: MILK },
     },
     {
       what: "gives a new object nothing of the one that has moved from its place",
@@ -245,79 +151,34 @@ describe("when a schema strips fields from a stored value, update()", () => {
       written: { current: SALT, previous: TEA },
     },
     {
-      what: "refuses an object that may be a copy of the one that has moved from its place",
-      stored: { current: A },
-      compute: ({ current }) => ({ current: raised(current), previous: current }),
+      what: "leaves objects that have nothing to do with unknown fields equal to their like",
+      stored: { _: "a", tags: [{ tag: "new" }], item: TEA },
+      compute: (value) => ({ ...value, has: isDeepStrictEqual(value.tags, [{ tag: "new" }]) }),
+      written: { _: "a", tags: [{ tag: "new" }], item: TEA, has: true },
     },
     {
-      what: "follows swapped copies by their ids",
-      stored: { first: { id: 1, ...A }, second: { id: 2, ...B } },
-      compute: ({ first, second }) => structuredClone({ first: second, second: first }),
-      written: { first: { id: 2, ...B }, second: { id: 1, ...A } },
+      what: "refuses a new object in the place of one that is gone",
+      stored: { owner: { user: "ann", _: "admin" } },
+      compute: () => ({ owner: { team: "sales" } }),
     },
     {
-      what: "refuses swapped copies without ids",
-      stored: { first: TEA, second: MILK },
-      compute: ({ first, second }) => structuredClone({ first: second, second: first }),
+      what: "refuses a new object with a field name of one that is gone",
+      stored: { open: [TEA], done: [] },
+      compute: ({ open }) => ({ open: [], done: [{ name: open[0].name }] }),
     },
     {
-      what: "refuses a changed copy with its id in another place",
-      stored: { open: numbered([TEA]), done: [] },
-      compute: ({ open }) => ({ open: [], done: [{ ...open[0], name: "tea (done)" }] }),
+      what: "refuses a new object with a field name that the schema has added to one that is gone",
+      stored: { open: [{ _: "a" }], done: [] },
+      schema: z.record(z.string(), z.array(z.object({ n: z.number().default(0) }))),
+      compute: ({ open }) => ({ open: [], done: [{ n: open[0].n }] }),
     },
+    { what: "refuses a deep copy", stored: { inner: A }, compute: (value) => structuredClone(value) },
+    { what: "refuses a capped list", stored: [TEA, MILK], compute: (items) => [...items, SALT].slice(-2) },
     {
-      what: "removes one entry of a dictionary and adds another",
-      stored: { a: TEA, b: MILK },
-      compute: ({ b }) => ({ b, c: SALT }),
-      written: { b: MILK, c: SALT },
-    },
-    { what: "refuses a copy under another key", stored: { a: TEA }, compute: ({ a }) => ({ b: raised(a) }) },
-    {
-      what: "removes an item and adds an object of another kind",
-      stored: { items: [TEA], log: [] },
-      compute: () => ({ items: [], log: [{ action: "removed", name: "tea" }] }),
-      written: { items: [], log: [{ action: "removed", name: "tea" }] },
-    },
-    ...Object.entries<Row<object>["compute"]>({
-      "in a new array": (items) => [...items, SALT].slice(-2),
-      "in place": (items) => {
-        items.shift();
-        items.push(SALT);
-        return items;
-      },
-      "in a copy": (items) => [...structuredClone(items), SALT].slice(-2),
-    }).map(([how, compute]) => ({
-      what: `shifts a list ${how}`,
-      stored: [TEA, MILK],
-      compute,
-      written: [MILK, SALT],
-    })),
-    {
-      what: "shifts two lists, whose items share a text and hold objects",
-      stored: { a: [event(1), event(2)], b: [event(3), event(4)] },
-      compute: ({ a, b }) => ({ a: [a[1], strip(event(5))], b: [strip(event(6)), b[0]] }),
-      written: { a: [event(2), strip(event(5))], b: [strip(event(6)), event(3)] },
-    },
-    {
-      what: "shifts a list whose items differ only in their ids",
-      stored: numbered([TEA, TEA]),
-      compute: (items) => [items[1], { id: 3, ...strip(TEA) }],
-      written: [
-        { id: 2, ...TEA },
-        { id: 3, ...strip(TEA) },
-      ],
-    },
-    {
-      what: "refuses to guess whether the item that has left a shifted list has come back",
-      stored: [TEA, MILK],
-      compute: (items) => [items[1], { name: "tea", n: 7 }],
-    },
-    {
-      what: "keeps the fields of items that the schema sorts",
+      what: "refuses items that the schema sorts",
       stored: [B, A],
       schema: schemaOf((value) => strip(value).sort((a: Doc, b: Doc) => a.n - b.n)),
       compute: (items) => items,
-      written: [A, B],
     },
     {
       what: "keeps the fields of items whose texts the schema trims",
@@ -330,10 +191,10 @@ describe("when a schema strips fields from a stored value, update()", () => {
       written: [TEA, MILK].map(raised),
     },
     {
-      what: "refuses if the schema changes the items beyond recognition",
-      stored: [A, B],
-      schema: schemaOf((value) => value.map(({ n }: Doc) => ({ n: n * 100 }))),
-      compute: (items) => items,
+      what: "refuses the items of a list that the schema renames",
+      stored: { old: [A] },
+      schema: schemaOf((value) => renamed(strip(value))),
+      compute: ({ n }) => ({ old: n }),
     },
     {
       what: "drops a field that the schema renames, and keeps an unknown one beside it",
@@ -350,11 +211,10 @@ describe("when a schema strips fields from a stored value, update()", () => {
       written: [{ unit_price: 2 }],
     },
     {
-      what: "keeps the unknown fields of items whose other fields the schema renames",
+      what: "refuses rebuilt items that have an unknown field beside the renamed ones",
       stored: [{ unit_price: 1, gift_note: "for Ann", _: "a" }],
       schema: camelCased,
       compute: ([item]) => [{ unit_price: 2, gift_note: item.giftNote }],
-      written: [{ unit_price: 2, gift_note: "for Ann", _: "a" }],
     },
     {
       what: "keeps unknown fields, but no deleted ones, if the schema's output has another type",
@@ -381,26 +241,48 @@ describe("when a schema strips fields from a stored value, update()", () => {
   );
 });
 
-describe("when update() removes half of 2,000 entries, it calls the schema a few times", () => {
+describe("when update() removes half of 2,000 entries", () => {
   const entries = Array.from({ length: 2000 }, (_, n) => [`session-${n}`, { n, _: n }] as const);
-  test.each<[string, (entries: [string, Doc][]) => Doc, (output: Doc) => [string, Doc][]]>([
-    ["a Map", (all) => new Map(all), (map) => [...map]],
-    ["a list", (all) => all, (all) => all],
-    ["a Map in an object", (all) => ({ map: new Map(all) }), ({ map }) => [...map]],
-  ])("if that turns them into %s", (what, convert, entriesOf) => {
+  const stored = Object.fromEntries(entries);
+  const compute = (output: Iterable<[string, Doc]>): Doc => Object.fromEntries([...output].slice(1000));
+
+  test("from a Map, it calls the schema a few times", () => {
     let calls = 0;
     const schema = schemaOf((value) => {
       calls += 1;
-      return convert(Object.entries(strip(value)));
+      return new Map(Object.entries(strip(value)));
     });
-    const stored = Object.fromEntries(entries);
-    const compute = (output: Doc): Doc => Object.fromEntries(entriesOf(output).slice(1000));
-    return updated(JSON.stringify(stored), { what, stored, schema, compute }, (text) => {
+    return updated(JSON.stringify(stored), { what: "", stored, schema, compute }, (text) => {
       expect(text).toBe(JSON.stringify(Object.fromEntries(entries.slice(1000))));
       expect(calls).toBeLessThan(8);
     });
   });
+
+  test(
+    "that the schema has turned into a list, it gives up instead of asking about each",
+    simulated(async (sim) => {
+      const { kv } = sim.client();
+      await kv.put("doc", JSON.stringify(stored));
+      const update = kv.json("", schemaOf(Object.entries)).update("doc", (entry) => compute(present(entry).value));
+      await expect(update).rejects.toThrow("the schema hides too many stored fields");
+    }, "cluster of 1"),
+  );
 });
+
+test(
+  "a refusal names the field and the remedies, and an object of an update can be written to another key",
+  simulated(async (sim) => {
+    const { kv } = sim.client();
+    const docs = kv.json("", schemaOf(strip));
+    await kv.put("doc", JSON.stringify([A]));
+    const update = docs.update("doc", async (entry) => {
+      await docs.put("copy", present(entry).value);
+      return [{ n: 2 }];
+    });
+    await expect(update).rejects.toThrow(/with a spread, or use a schema that keeps unknown fields .*"_"/);
+    expect((await kv.get("copy"))?.json()).toEqual([{ n: 1 }]);
+  }, "cluster of 1"),
+);
 
 /** JavaScript reads both as the same number. */
 const ID = "812345678901234567";
@@ -435,16 +317,33 @@ describe("when a stored number does not survive JSON.parse, update()", () => {
       written: `{"owner":1,"former":[${ID}]}`,
     },
     {
-      what: "keeps two ids that are read as one number",
-      stored: `[5,${ID},${NEXT_ID}]`,
-      compute: (ids) => [...ids.slice(1), 6],
+      what: "keeps two ids that are read as one number in their list",
+      stored: `[${ID},${NEXT_ID}]`,
+      compute: (ids) => [...ids, 6],
       written: `[${ID},${NEXT_ID},6]`,
+    },
+    {
+      what: "keeps two such ids in their objects",
+      stored: `[{"id":${ID},"n":1},{"id":${NEXT_ID},"n":2}]`,
+      compute: (items) => items.map(raised).reverse(),
+      written: `[{"id":${NEXT_ID},"n":3},{"id":${ID},"n":2}]`,
+    },
+    {
+      what: "keeps a long fraction in a list of lists",
+      stored: '[[1.000000000000000001,"a"]]',
+      compute: (points) => [...points, []],
+      written: '[[1.000000000000000001,"a"],[]]',
+    },
+    {
+      what: "keeps an id that is also stored as a string",
+      stored: `{"id":${ID},"text":"${ID}"}`,
+      compute: ({ id, text }) => ({ id, moved: text }),
+      written: `{"id":${ID},"moved":"${ID}"}`,
     },
     {
       what: "does not give a new number the digits of a stored one",
       stored: '{"balance":1.000000000000000001}',
       compute: (value) => ({ ...value, count: 1 }),
-      written: '{"balance":1.000000000000000001,"count":1}',
     },
     {
       what: "refuses to guess which of two such ids is left",
@@ -462,5 +361,6 @@ describe("when a stored number does not survive JSON.parse, update()", () => {
       schema: z.object({ id: z.coerce.string() }),
       compute: (value) => value,
     },
+    { what: "refuses such a string in another place", stored: `{"id":${ID}}`, compute: ({ id }) => ({ was: `${id}` }) },
   ])((row) => updated(row.stored, row, (text) => expect(text).toBe(row.written ?? null)));
 });

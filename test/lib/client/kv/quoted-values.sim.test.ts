@@ -19,14 +19,8 @@ const STORED = '{"pass":"Swordfish"}';
 test.each<[string, string, InputSchema, RegExp]>([
   ["is not JSON", "Swordfish", z.unknown(), /sword/i],
   ["is quoted by its schema", STORED, failing((value) => `received "${value}"`), /sword/i],
-  [
-    "is quoted in part and in another case",
-    STORED,
-    failing((value) => `${value.toUpperCase().slice(0, 5)}…`),
-    /sword/i,
-  ],
-  ["is short, and quoted by its schema", '{"pass":"q z"}', failing((value) => `was ${value}`), /q z/],
-  ["is quoted inside a word", '{"pass":"剑鱼密码"}', failing((value) => `收到了${value}`), /剑鱼/],
+  ["is decoded and quoted by its schema", `{"pass":"${btoa("Swordfish")}"}`, failing(atob), /sword/i],
+  ["is a word that schemas use", '{"pass":"required"}', failing((value) => `was ${value}`), /required/],
   ["has a secret key", '{"Swordfish":{"n":"x"}}', z.record(z.string(), z.object({ n: z.number() })), /sword/i],
   ["has a key that its schema quotes", '{"Swordfish":1}', z.strictObject({}), /sword/i],
   ["makes its schema throw", STORED, failing((value) => JSON.parse(value)), /sword/i],
@@ -48,31 +42,31 @@ test.each<[string, string, InputSchema, RegExp]>([
   }, "cluster of 1")(),
 );
 
-test(
-  "a schema's message that quotes nothing is shown, and the cause has the schema's issues",
+const THROWN = new Error("Swordfish");
+const reporting = (issue: object): InputSchema => ({
+  "~standard": { validate: () => ({ issues: [{ message: "Swordfish", ...issue }] }) },
+});
+
+test.each<[string, InputSchema, object]>([
+  [
+    "value.*.ports.0 fails the check invalid_type; value.*.name fails the check too_small (see cause.issues)",
+    z.record(z.string(), z.object({ ports: z.array(z.number()), name: z.string().min(1) })),
+    { issues: [{ path: ["shop", "ports", 0], message: expect.stringContaining("expected number") }, {}] },
+  ],
+  ["value fails the check min_length (see cause.issues)", reporting({ type: "min_length" }), { issues: [{}] }],
+  ["value fails the schema (see cause.issues)", reporting({ code: "was: Swordfish" }), { issues: [{}] }],
+  ["the schema has thrown an error, which is in cause.thrown", throwing(() => THROWN), { thrown: THROWN }],
+])("an error has the reason %j, and its cause has what the schema has reported", (reason, schema, cause) =>
   simulated(async (sim) => {
     const { kv } = sim.client();
-    await kv.put("db", STORED);
+    await kv.put("db", JSON.stringify({ shop: { ports: ["x"], name: "" } }));
     const error = await kv
-      .json("", z.object({ pass: z.number() }))
+      .json("", schema)
       .get("db")
       .catch((thrown) => thrown);
-    expect(error.message).toContain("value.pass: Invalid input: expected number");
-    expect(error.cause.issues).toMatchObject([{ path: ["pass"] }]);
-  }, "cluster of 1"),
-);
-
-test(
-  "a schema's message is shown although the value shares letters, words or a small number with it",
-  simulated(async (sim) => {
-    const schema = z.record(z.string(), z.object({ ports: z.array(z.number()), name: z.string().min(1) }));
-    const value = { shop: { title: "Spring sale", label: "Phone number", count: 1, ports: ["x"], name: "" } };
-    const { kv } = sim.client();
-    await kv.put("db", JSON.stringify(value));
-    await expect(kv.json("", schema).get("db")).rejects.toThrow(
-      "value.*.ports.0: Invalid input: expected number, received string; value.*.name: Too small",
-    );
-  }, "cluster of 1"),
+    expect(error.values).toEqual({ key: "db", reason });
+    expect({ issues: error.cause.issues, thrown: error.cause.thrown }).toMatchObject(cause);
+  }, "cluster of 1")(),
 );
 
 test(

@@ -1,6 +1,5 @@
-/** A put whose schema is asynchronous keeps its place among the client's writes. */
+/** A put whose schema is asynchronous keeps its place among the writes of its key, and holds up nothing else. */
 import { expect, test } from "vitest";
-import { HOLD_UP_MS_MAX } from "../../../../src/lib/client/calls/write-queue.ts";
 import type { Graft } from "../../../../src/lib/client/graft.ts";
 import type { Kv } from "../../../../src/lib/client/kv/kv.ts";
 import type { InputSchema } from "../../../../src/lib/store/machine/definition.ts";
@@ -35,18 +34,18 @@ test.each<[string, (kv: Kv, sim: Simulation) => Promise<unknown>, string | undef
 );
 
 test(
-  "a write of another key waits too, with the bytes that it was given, and goes on when the check fails or is aborted",
+  "a write waits with the bytes that it was given, and goes on when the checks before it fail or are aborted",
   simulated(async (sim) => {
     const { kv } = sim.client();
     const typed = kv.json("", slow(sim));
     const stop = new AbortController();
     const bytes = Buffer.from("given");
     const writes = [
-      typed.put("first", 100),
-      typed.put("invalid", -200),
-      typed.put("aborted", 60_000, { signal: stop.signal }),
-      kv.put("waiting", "", { signal: stop.signal }),
-      kv.put("last", bytes),
+      typed.put("k", 2000),
+      typed.put("k", -200),
+      typed.put("k", 600_000, { signal: stop.signal }),
+      kv.put("k", "", { signal: stop.signal }),
+      kv.put("k", bytes),
     ];
     const outcomes = Promise.all(writes.map((write) => write.catch((error) => error.code ?? error)));
     bytes.fill(0);
@@ -54,28 +53,46 @@ test(
     stop.abort("stop");
     const revision = expect.any(Number);
     expect(await outcomes).toEqual([revision, "INVALID_VALUE", "stop", "stop", revision]);
-    expect((await kv.list()).items.map((entry) => `${entry.key}=${entry.string()}`)).toEqual([
-      "first=100",
-      "last=given",
-    ]);
+    expect((await kv.get("k"))?.string()).toBe("given");
   }, "cluster of 1"),
 );
 
 test(
-  "checks that hold up a write for too long fail together and write nothing, whereas one that holds up nothing goes on",
+  "a slow check holds up no other key, lock or command, and has no time limit",
+  simulated(async (sim) => {
+    const client = sim.client();
+    const { kv } = client;
+    const startMs = sim.now;
+    const writes = [kv.json("", slow(sim)).put("k", 60_000), kv.increment("k")];
+    await client.locks.request("lock", (lock) => lock.kv.put("k2", ""));
+    await kv.deletePrefix("k2");
+    // This cluster has no state machine, so it refuses the command as soon as it gets it.
+    await Reflect.get(client.machine().commands, "any")().catch(() => undefined);
+    expect(sim.now - startMs).toBeLessThan(1000);
+    expect(await Promise.all(writes)).toEqual([expect.any(Number), 60_001]);
+  }, "cluster of 1"),
+);
+
+test.each<[string, (kv: Kv) => Promise<unknown>, (kv: Kv) => Promise<unknown>, string[]]>([
+  [
+    "transaction",
+    (kv) => kv.transact({ expect: [{ key: "a/k", value: "100" }], write: [{ put: "b", value: "" }] }),
+    (kv) => kv.increment("b", 1).catch(() => kv.put("saw b", "")),
+    ["a/k", "b", "saw b"],
+  ],
+  ["deletePrefix", (kv) => kv.deletePrefix("a/"), (kv) => kv.put("a/new", ""), ["a/new"]],
+  [
+    "deletePrefix with another behind it",
+    (kv) => kv.deletePrefix("a/"),
+    (kv) => Promise.all([kv.deletePrefix("a/n"), kv.put("a/new", "")]),
+    ["a/new"],
+  ],
+])("a waiting %s is not overtaken on its other keys", (_, waiting, later, keys) =>
   simulated(async (sim) => {
     const { kv } = sim.client();
-    const typed = kv.json("", slow(sim));
-    const startMs = sim.now;
-    const early = ["a", "b"].map((key) => typed.put(key, 4 * HOLD_UP_MS_MAX).catch((error) => error.code));
-    const plain = kv.put("c", "");
-    const late = typed.put("d", 5 * HOLD_UP_MS_MAX);
-    await plain;
-    expect(sim.now - startMs).toBeLessThan(HOLD_UP_MS_MAX + 500);
-    expect(await Promise.all(early)).toEqual(["TIMED_OUT", "TIMED_OUT"]);
-    await late;
-    expect((await kv.list()).items.map(({ key }) => key)).toEqual(["c", "d"]);
-  }, "cluster of 1"),
+    await Promise.all([kv.json("", slow(sim)).put("a/k", 100), waiting(kv), later(kv)]);
+    expect((await kv.list()).items.map(({ key }) => key)).toEqual(keys);
+  }, "cluster of 1")(),
 );
 
 test(
@@ -92,14 +109,12 @@ test(
 );
 
 test(
-  "neither the release of a lock nor close overtakes a put that is being checked",
+  "a put whose lock is released during its check fails, and writes nothing",
   simulated(async (sim) => {
     const client = sim.client();
-    const puts: Promise<number>[] = [];
-    await client.locks.request("lock", ({ kv }) => void puts.push(kv.json("", slow(sim)).put("fenced", 100)));
-    puts.push(client.kv.json("", slow(sim)).put("last", 100));
-    await Promise.all([...puts, client.close()]);
-    expect(await sim.client().kv.count()).toBe(2);
+    const { put } = await client.locks.request("lock", ({ kv }) => ({ put: kv.json("", slow(sim)).put("k", 1000) }));
+    await expect(put).rejects.toMatchObject({ code: "LOCK_LOST" });
+    expect(await client.kv.count()).toBe(0);
   }, "cluster of 1"),
 );
 
@@ -108,8 +123,8 @@ const passing = (check: () => Promise<unknown>): InputSchema<number> => ({
 });
 
 test.each<[string, (client: Graft, sim: Simulation) => Promise<unknown>]>([
-  ["writes a key", ({ kv }) => kv.put("cache", "")],
-  ["writes a key with an asynchronous schema", ({ kv }, sim) => kv.json("", slow(sim)).put("cache", 10)],
+  ["writes another key", ({ kv }) => kv.put("cache", "")],
+  ["writes another key with an asynchronous schema", ({ kv }, sim) => kv.json("", slow(sim)).put("cache", 10)],
   ["takes a lock", ({ locks }) => locks.request("names", ({ kv }) => kv.put("cache", ""))],
 ])("a check that %s does not wait for itself, and later writes still wait for it", (_, use) =>
   simulated(async (sim) => {
@@ -124,42 +139,15 @@ test.each<[string, (client: Graft, sim: Simulation) => Promise<unknown>]>([
 );
 
 test(
-  "a write that a check has left behind waits like any other once that check has ended",
-  simulated(async (sim) => {
-    const { kv } = sim.client();
-    let deleted: Promise<unknown> | undefined;
-    const leaving = passing(async () => {
-      deleted = sim.sleep(500).then(() => kv.delete("k"));
-    });
-    await Promise.all([kv.json("", leaving).put("a", 1), kv.json("", slow(sim)).put("k", 1000)]);
-    await deleted;
-    expect(await kv.get("k")).toBeNull();
-  }, "cluster of 1"),
-);
-
-test(
-  "a command of the state machine does not overtake a put that is being checked",
-  simulated(async (sim) => {
-    const client = sim.client();
-    const startMs = sim.now;
-    const put = client.kv.json("", slow(sim)).put("k", 3000);
-    // This cluster has no state machine, so it refuses the command as soon as it gets it.
-    await Reflect.get(client.machine().commands, "any")().catch(() => undefined);
-    expect(sim.now - startMs).toBeGreaterThanOrEqual(3000);
-    await put;
-  }, "cluster of 1"),
-);
-
-test(
-  "close waits for a check for at most its drainMs, and sends the writes behind it",
+  "close does not wait for a check, and fails its put and the writes behind it",
   simulated(async (sim) => {
     const client = sim.client();
     await client.ping();
-    const typed = client.kv.json("", slow(sim));
-    const writes = [typed.put("slow", 60_000).catch((error) => error.code), client.kv.put("plain", "")];
+    const writes = [client.kv.json("", slow(sim)).put("k", 60_000), client.kv.delete("k"), client.kv.put("other", "")];
+    const outcomes = Promise.all(writes.map((write) => write.catch((error) => error.code)));
     const startMs = sim.now;
-    await client.close({ drainMs: 0 });
+    await client.close();
+    expect(await outcomes).toEqual(["CLIENT_CLOSED", "CLIENT_CLOSED", expect.any(Number)]);
     expect(sim.now - startMs).toBeLessThan(500);
-    expect(await Promise.all(writes)).toEqual(["TIMED_OUT", expect.any(Number)]);
   }, "cluster of 1"),
 );

@@ -205,10 +205,10 @@ describe.each(Object.entries({ sync, async }))("kv.json with a schema that is %s
       });
       for (const [value, reason] of [
         // The asynchronous schema only calls the other one, so nothing shows that `n` is not a key of a dictionary.
-        [{ n: 7 }, `value.${schema === sync ? "n" : "*"}: expected text`],
+        [{ n: 7 }, `value.${schema === sync ? "n" : "*"} fails the schema`],
         [{ n: "7", at: new Date() }, "value.at is a Date"],
         [undefined, "value is undefined"],
-        [null, "null"],
+        [null, "has thrown"],
       ] as [never, string][]) {
         await expect(typed.put("a", value)).rejects.toMatchObject(invalid(reason));
         await expect(typed.update("a", () => value)).rejects.toMatchObject(invalid(reason));
