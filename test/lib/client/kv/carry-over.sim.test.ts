@@ -115,6 +115,12 @@ describe("when a schema strips fields from a stored value, update()", () => {
       written: { both: { ...B, _a: 1 } },
     },
     {
+      what: "lets an object win that is spread first and last",
+      stored: { a: A, b: B },
+      compute: ({ a, b }) => ({ both: { ...a, ...b, ...a } }),
+      written: { both: A },
+    },
+    {
       what: "lets the whole value win over defaults that are spread before it",
       stored: { ...A, defaults: B },
       compute: (value) => ({ ...value.defaults, ...value }),

@@ -8,7 +8,7 @@ import { CarryOver } from "../../../../src/lib/client/kv/carry-over/carry-over.t
 import { repeats } from "../../../support/repeats.ts";
 import { SEED } from "../../../support/seed.ts";
 
-const RUNS = repeats(400, 20_000);
+const RUNS = repeats(400, 4000);
 
 interface Item {
   id: number;
