@@ -127,7 +127,6 @@ const BY_REASON = new Map<string, MessageKey>([
   ["NAMESPACE_EXISTS deleting", "error.namespaceDeleting"],
   ["CLUSTER_SUPERSEDED successorStarting", "error.successorStarting"],
   ["OLD_CLUSTER_RUNNING secondRestore", "error.secondRestore"],
-  ["WRONG_CLUSTER unconfirmed", "error.unconfirmedCluster"],
   ["DUPLICATE_ID newFolder", "error.idTaken"],
 ]);
 

@@ -175,7 +175,6 @@ describe("the English and Chinese message catalogs", () => {
       "error.leak",
       "error.tooManyNamespaces",
       "error.namespaceUnserved",
-      "error.unconfirmedCluster",
       "error.owner",
       "error.threadFailed",
       "error.preloads",

@@ -475,8 +475,6 @@ export const EN = {
     "no leader serves the namespace {namespace} through this NATS server; nothing was executed. The cluster may be down or have another name, or a route between the NATS servers may be missing. Run graft status through each NATS server to tell which. If all show a leader, check that NATS lets it subscribe to the subjects of namespaces.",
   "error.WRONG_CLUSTER":
     "only another cluster named {cluster} answers: its id is {found}, and {expected} was expected. Nothing was executed. Check that the right nodes run on their own data folders, and stop the others. To use the other cluster, run the command again, and correct --cluster-id if you have given it.",
-  "error.unconfirmedCluster":
-    "the id {expected} cannot be confirmed: the leader of {cluster} runs an older version, which states its id only in its status, and no status has arrived. Nothing was executed. Upgrade the cluster, log in as the operator, or leave --cluster-id out.",
   "error.AMBIGUOUS_CLUSTER":
     "several clusters named {cluster} are running: {clusterIds}. Nothing was executed. Stop the stray one, which graft status helps to find, or name the right one with --cluster-id.",
   "error.NO_LEADER":

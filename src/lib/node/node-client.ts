@@ -136,7 +136,6 @@ async function openClient(
   return commandsOver({
     cluster: clusterName,
     clusterId,
-    isIdConfirmed: true,
     link,
     clock: realClock,
     random: Math.random,

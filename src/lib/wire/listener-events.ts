@@ -21,7 +21,7 @@ const encode = (event: object): Uint8Array => new TextEncoder().encode(JSON.stri
 
 export const encodeListensEvent = (
   node: string,
-  details?: ListenerTimes & { readonly clusterId: string; readonly rivalId?: string | undefined },
+  details: ListenerTimes & { readonly clusterId: string; readonly rivalId?: string | undefined },
 ): Uint8Array => encode({ type: "listens", node, ...details });
 
 /**
@@ -42,7 +42,7 @@ export function clusterIdIn(bytes: Uint8Array, type: "rollCall" | "present"): st
   return event?.type === type && isName(event.clusterId) ? event.clusterId : null;
 }
 
-/** Returns the cluster that an announcement names, and its rival. One of the previous release names none. */
+/** Returns the cluster that an announcement names, and its rival. */
 export function announcerIn(bytes: Uint8Array): Responder | null {
   const { clusterId, rivalId } = objectIn(bytes, BYTES_MAX) ?? {};
   return isName(clusterId) ? { clusterId, rivalId: isName(rivalId) ? rivalId : null } : null;

@@ -36,8 +36,7 @@ import {
 import { isName } from "./names.ts";
 
 export type MembersAnswer =
-  /** A leader of the previous release states no `clusterId`. */
-  | ({ readonly type: "members"; readonly clusterId?: string; readonly rivalId?: string } & MembersReport)
+  | ({ readonly type: "members"; readonly clusterId: string; readonly rivalId?: string } & MembersReport)
   | ({ readonly type: "otherCluster" } & Responder)
   | { readonly type: "done" }
   | { readonly type: "error"; readonly code: ErrorCode; readonly message: string; readonly values: ErrorValues };
@@ -88,7 +87,7 @@ const isMemberReport = shaped<MemberReport>({
 const isAnswer = tagged<MembersAnswer>({
   members: {
     cluster: isText,
-    clusterId: optional(isName),
+    clusterId: isName,
     rivalId: optional(isName),
     term: isCount,
     featureLevel: isCount,

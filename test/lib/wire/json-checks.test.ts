@@ -20,7 +20,7 @@ const bytesOf = (value: unknown): Uint8Array => Buffer.from(JSON.stringify(value
 const SAMPLES: [string, Decoder, Json][] = [
   ["a status", statusFrom, { ...status, alarms: [alarm], waitingFor: { type: "answers", from: ["a"] } }],
   ["a trace", traceFrom, JSON.parse(trace)],
-  ["a list of members", answerFrom, JSON.parse(operator.members.response)],
+  ["a list of members", answerFrom, { ...JSON.parse(operator.members.response), clusterId: "c1" }],
   ["an error", answerFrom, { type: "error", code: "NOT_LEADER", message: "no", values: { leader: "a" } }],
   ["a rejection", decodeMachineResult, { ok: false, cause: "threw", reason: "sold out", errorCode: "SOLD_OUT" }],
 ];

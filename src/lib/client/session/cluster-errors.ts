@@ -16,13 +16,6 @@ export function ambiguousCluster(cluster: string, ids: readonly string[]): Graft
   return new GraftError("AMBIGUOUS_CLUSTER", `${reason}. ${remedy}`, { reason, cluster, clusterIds });
 }
 
-export function unconfirmedCluster(cluster: string, expected: string): GraftError {
-  const message =
-    `the id ${expected} cannot be confirmed: the leader of ${cluster} runs an older version, which states its id only in ` +
-    "its status, and no status has reached this client. Upgrade the cluster, log in as the operator, or leave clusterId out";
-  return new GraftError("WRONG_CLUSTER", message, { reason: "unconfirmed", cluster, expected });
-}
-
 /** The client may be about to move to `successor`, so nothing is wrong yet. */
 export function clusterBeingReplaced(cluster: string, id: string, successor: string): GraftError {
   const reason = `the cluster ${id} does not answer, and the client moves to ${successor} if it stays silent`;

@@ -1,7 +1,6 @@
 /**
  * Keeps a client with one cluster, although others may run under the same name. The client *pins* the id of the first
- * cluster that answers it, and names that id in every message, so any other cluster refuses the message unexecuted. A
- * leader of the previous release does not, which `unchecking-leader.ts` deals with.
+ * cluster that answers it, and names that id in every message, so any other cluster refuses the message unexecuted.
  *
  * Invariants:
  * - An id that the application has named never changes.
@@ -11,15 +10,12 @@
  *   stray copy. It does not move while that cluster has a rival of its own.
  */
 import type { GraftError } from "../../errors.ts";
-import { realClock } from "../../platform/real-clock.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
 import { encodeExpectedCluster, type Responder, responderIn } from "../../wire/cluster-ids.ts";
 import { hasTemporaryData, supersedes } from "../../wire/lineage.ts";
 import { announcerIn, clusterIdIn, listenerIn } from "../../wire/listener-events.ts";
 import { ambiguousCluster, clusterBeingReplaced, wrongCluster } from "./cluster-errors.ts";
 import type { ClusterTiming } from "./cluster-timing.ts";
 import { ROLL_CALL_ROUND_MS } from "./roll-call.ts";
-import { type StatusAsker, UncheckingLeader } from "./unchecking-leader.ts";
 
 /**
  * With the default timeouts, roll calls must stay unanswered for this long. It lets nodes reconnect after a restart of
@@ -28,19 +24,17 @@ import { type StatusAsker, UncheckingLeader } from "./unchecking-leader.ts";
 const SILENCE_MS = 2000;
 
 /** What a pin needs of the connection in order to move. */
-export interface RollCaller extends StatusAsker {
+export interface RollCaller {
   /** Resolves with true if no node of the cluster has answered, although the connection works. */
   callRoll(clusterId: string): Promise<boolean>;
+  /** Makes the calls that wait for a retry go on at once. */
+  resume?(): void;
 }
 
 export interface ClusterPinOptions {
   readonly cluster: string;
   /** The id that the application has named. */
   readonly clusterId?: string | undefined;
-  /** True if `clusterId` is known to be that of a running cluster, as it is for a node's own client. */
-  readonly isIdConfirmed?: boolean | undefined;
-  /** The default is the real clock. */
-  readonly clock?: Clock;
   /** By default the cluster is taken to have the default timeouts. */
   readonly timing?: ClusterTiming;
   /** Is called when the client has left the cluster `from`. */
@@ -49,7 +43,6 @@ export interface ClusterPinOptions {
 
 export class ClusterPin {
   readonly #options: ClusterPinOptions;
-  readonly #unchecking: UncheckingLeader;
   #id: string | null;
   #field: Uint8Array;
   /** How often the pinned cluster has been heard. A late answer to a roll call counts too. */
@@ -64,8 +57,6 @@ export class ClusterPin {
     this.#options = options;
     this.#id = options.clusterId ?? null;
     this.#field = encodeExpectedCluster(this.#id);
-    const { cluster, isIdConfirmed, clock = realClock } = options;
-    this.#unchecking = new UncheckingLeader(cluster, isIdConfirmed ? null : this.#id, clock);
   }
 
   /** Null until a cluster has answered the client. */
@@ -89,23 +80,21 @@ export class ClusterPin {
    * Before the pin is set, that of any cluster counts. The announcement of another cluster may start to move the pin.
    */
   hears(bytes: Uint8Array, caller: RollCaller): boolean {
-    const node = listenerIn(bytes);
+    const announcer = listenerIn(bytes) === null ? null : announcerIn(bytes);
     const isOwn =
-      node === null
+      announcer === null
         ? this.#id !== null && clusterIdIn(bytes, "present") === this.#id
-        : this.hearsLeader(node, announcerIn(bytes), caller);
+        : this.hearsLeader(announcer, caller);
     if (isOwn) this.#signsOfLife += 1;
     return isOwn;
   }
 
-  /** Returns whether `node` leads the client's cluster. `responder` is null if the node states no id. */
-  hearsLeader(node: string, responder: Responder | null, caller: RollCaller): boolean {
-    if (responder === null) return this.#unchecking.noteWithoutId(node, caller);
+  /** Returns whether `responder` leads the client's cluster. */
+  hearsLeader(responder: Responder, caller: RollCaller): boolean {
     if (this.#id !== null && responder.clusterId !== this.#id) {
       this.#considerMove(this.#id, responder, caller);
       return false;
     }
-    this.#unchecking.noteWithId(responder);
     return true;
   }
 
@@ -113,11 +102,6 @@ export class ClusterPin {
   discovered(announcement: Uint8Array): void {
     const responder = announcerIn(announcement);
     if (responder?.rivalId === null) this.servedBy(responder.clusterId);
-  }
-
-  /** Returns why a message must not be sent to `node`, which is null for any leader (`unchecking-leader.ts`). */
-  objectionTo(node: string | null): GraftError | null {
-    return this.#unchecking.objectionTo(this.#id === null ? null : node);
   }
 
   /**

@@ -73,8 +73,6 @@ export interface ClientDeps extends Pick<ClientConnectionOptions, "cluster" | "c
   readonly namespace?: string;
   /** The prefix of the reply subjects, each of which adds one token. The default is a new inbox. */
   readonly inbox?: string;
-  /** True if `clusterId` is known to be that of a running cluster. */
-  readonly isIdConfirmed?: boolean;
   /** The link is closed together with the client. */
   readonly link: NatsLink;
   readonly clock: Clock;
@@ -179,7 +177,6 @@ export function checkClientOptions(
 export function commandsOver({
   cluster,
   clusterId,
-  isIdConfirmed,
   namespace = DEFAULT_NAMESPACE,
   inbox,
   link,
@@ -197,7 +194,7 @@ export function commandsOver({
     namespace,
     inbox,
     route: activity?.route,
-    pin: new ClusterPin({ cluster, clusterId, isIdConfirmed, clock, timing, onMoved }),
+    pin: new ClusterPin({ cluster, clusterId, timing, onMoved }),
     clock,
     timing,
     isAnswer: isClientResponse,

@@ -43,14 +43,6 @@ const RETRY_MS = 250;
 /** How often a call that gets no answer asks whether the leader is draining. */
 const DRAIN_POLL_MS = 500;
 
-/**
- * A leader of the previous release executes a change whatever cluster it names. So if a list comes from such a leader,
- * or from one that has a rival, the client waits this long for the answer of another leader.
- */
-const OTHER_LEADER_MS = 100;
-/** Every leader receives each request, so it does not matter which node has answered. */
-const ANY_NODE = "";
-
 /** The next leader refuses a second copy of a removal with these codes, if it has the first copy in its log. */
 const AFTER_REMOVAL: readonly ErrorCode[] = ["UNKNOWN_NODE", "TIMED_OUT"];
 
@@ -195,25 +187,15 @@ export class MembersClient {
     if (answer === null) return;
     const caller = operatorRollCaller(this.#options.link, this.#options.cluster);
     if (answer.type === "otherCluster") {
-      this.#pin.hearsLeader(ANY_NODE, answer, caller);
       call.refusal = this.#pin.refusedBy(answer, caller);
       return;
     }
     if (answer.type !== "members") return call.handleAnswer(answer);
     const { clusterId, rivalId = null } = answer;
-    this.#pin.hearsLeader(ANY_NODE, clusterId === undefined ? null : { clusterId, rivalId }, caller);
-    if (clusterId !== undefined) this.#pin.servedBy(clusterId);
-    if (clusterId === undefined || rivalId !== null) setTimeout(() => this.#acceptList(call, answer), OTHER_LEADER_MS);
-    else this.#acceptList(call, answer);
-  }
-
-  #acceptList(call: Call, list: Extract<MembersAnswer, { type: "members" }>): void {
+    this.#pin.hearsLeader({ clusterId, rivalId }, caller);
+    this.#pin.servedBy(clusterId);
     // Two leaders that have not heard each other yet both serve a request that names no cluster.
-    if (list.clusterId !== undefined && list.clusterId !== this.#pin.id) return;
-    const objection = this.#pin.objectionTo(null);
-    if (objection === null) return call.handleAnswer(list);
-    call.refusal = objection;
-    call.retry();
+    if (clusterId === this.#pin.id) call.handleAnswer(answer);
   }
 
   /**

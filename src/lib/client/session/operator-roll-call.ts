@@ -12,12 +12,9 @@ import type { RollCaller } from "./cluster-pin.ts";
 import { ROLL_CALL_ROUND_MS } from "./roll-call.ts";
 
 export function operatorRollCaller(link: NatsLink, cluster: string): RollCaller {
-  const askClusterIds = (): Promise<string[]> =>
-    clusterIdsInStatus(link, cluster, (ms) => sleep(ms, undefined, { ref: false }));
   return {
-    askClusterIds,
     async callRoll(clusterId) {
-      const ids = await askClusterIds();
+      const ids = await clusterIdsInStatus(link, cluster);
       // The answers of another cluster show that the connection works, and that NATS permits the request.
       return ids.length > 0 && !ids.includes(clusterId);
     },
@@ -25,11 +22,7 @@ export function operatorRollCaller(link: NatsLink, cluster: string): RollCaller 
 }
 
 /** Returns the ids of the clusters whose nodes answer a request for their status within one round. */
-export async function clusterIdsInStatus(
-  link: NatsLink,
-  cluster: string,
-  pause: (ms: number) => Promise<void>,
-): Promise<string[]> {
+async function clusterIdsInStatus(link: NatsLink, cluster: string): Promise<string[]> {
   const ids = new Set<string>();
   const onReply = ({ bytes }: LinkFrame): void => {
     const report = objectIn(bytes)?.report;
@@ -39,7 +32,7 @@ export async function clusterIdsInStatus(
   const inbox = operatorInbox(cluster, link.newInbox());
   const replies = link.subscribe(inbox, onReply, () => undefined);
   link.publish(operatorRequest(cluster, "status", null), new Uint8Array(), inbox);
-  await pause(ROLL_CALL_ROUND_MS);
+  await sleep(ROLL_CALL_ROUND_MS, undefined, { ref: false });
   replies.drain();
   return [...ids];
 }

@@ -8,7 +8,6 @@ import type { GraftError } from "../../errors.ts";
 import { CLUSTER_FIELD_BYTES_MAX } from "../../wire/cluster-ids.ts";
 import { listenerIn } from "../../wire/listener-events.ts";
 import type { ClusterPin, RollCaller } from "./cluster-pin.ts";
-import { clusterIdsInStatus } from "./operator-roll-call.ts";
 import { isRollCallUnanswered, type RollCallDeps } from "./roll-call.ts";
 
 /**
@@ -21,9 +20,8 @@ const RESENDS_MAX = 16;
 const SHARED_REPLIES = 256;
 
 export interface OtherClustersDeps extends RollCallDeps {
-  readonly clusterName: string;
   readonly pin: ClusterPin | undefined;
-  /** Is called when the pin has moved, or its id has been confirmed. */
+  /** Is called when the pin has moved. */
   readonly onResumed: () => void;
 }
 
@@ -41,12 +39,10 @@ export class OtherClusters {
   #sharedRepliesLeft = 0;
 
   constructor(deps: OtherClustersDeps) {
-    const { link, clock, clusterName, pin, onResumed } = deps;
-    const pause = (ms: number): Promise<void> => new Promise((resolve) => clock.at(clock.nowMs() + ms, resolve));
+    const { pin, onResumed } = deps;
     this.#pin = pin;
     this.#rollCaller = {
       callRoll: (clusterId) => isRollCallUnanswered(deps, clusterId),
-      askClusterIds: () => clusterIdsInStatus(link, clusterName, pause),
       resume: () => {
         this.#sharedRepliesLeft = 0;
         this.#isOwnClusterSilent = false;
@@ -67,11 +63,6 @@ export class OtherClusters {
 
   addressed(message: Uint8Array): Uint8Array {
     return this.#pin?.addressed(message) ?? message;
-  }
-
-  /** Returns why a message to `node`, which is null for any leader, may be executed by the wrong cluster. */
-  objectionTo(node: string | null): GraftError | null {
-    return this.#pin?.objectionTo(node) ?? null;
   }
 
   discovered(announcement: Uint8Array): void {

@@ -32,7 +32,7 @@ import { realClock } from "../../platform/real-clock.ts";
 import type { Clock, Timer } from "../../raft/ports/clock.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { answersFrom, encodeBatch } from "../../wire/client-batches.ts";
-import { announcerIn, LEADER_PING, listenerIn, numberIn } from "../../wire/listener-events.ts";
+import { LEADER_PING, listenerIn, numberIn } from "../../wire/listener-events.ts";
 import { copyOf } from "../../wire/protobuf.ts";
 import type { ClusterPin } from "./cluster-pin.ts";
 import type { ClusterTiming } from "./cluster-timing.ts";
@@ -183,7 +183,6 @@ export class Requester {
     this.#others = new OtherClusters({
       link,
       clock,
-      clusterName,
       pin,
       ask: (bytes, timeoutMs) =>
         new Promise((settle) => (this.#isClosed ? settle(CLOSED) : this.#askWhoListens(bytes, timeoutMs, settle))),
@@ -391,11 +390,6 @@ export class Requester {
   #sendTo(to: string | null, subject: string, all: readonly QueuedRequest[], refusals = 0): void {
     const [first] = all;
     if (first === undefined) return;
-    const error = subject === this.#discoverySubject ? null : this.#objectionTo(to);
-    if (error !== null) {
-      for (const request of all) this.#settle(request, { kind: "otherCluster", error });
-      return;
-    }
     const message = all.length === 1 ? first.bytes : encodeBatch(all.map((request) => request.bytes));
     const bytes = subject === this.#discoverySubject ? message : this.#others.addressed(message);
     this.#tokens += 1;
@@ -406,13 +400,6 @@ export class Requester {
     if (!this.#link.publish(addressOf(sent), bytes, this.#inbox + token))
       this.#settleMessage(token, sent, this.#notSent);
     if (bytes !== message && this.#link.isDrained === true) freeIfLarge(bytes);
-  }
-
-  /** Returns why a message to `node` may be executed by the wrong cluster, and then asks again who listens. */
-  #objectionTo(node: string | null): GraftError | null {
-    const objection = this.#others.objectionTo(node);
-    if (objection !== null) this.#forgetListener(node);
-    return objection;
   }
 
   /**
@@ -435,8 +422,6 @@ export class Requester {
     if (sent.subject !== this.#discoverySubject) {
       const refusal = this.#others.refusalIn(bytes, sent.refusals);
       if (refusal !== null) return this.#onRefusedByCluster(token, sent, refusal);
-      // The objection has arisen since the message was sent, so the answer may come from either cluster.
-      if (this.#objectionTo(sent.to) !== null) return this.#settleMessage(token, sent, { kind: "leaderChanged" });
       this.#route.answered();
       const wasSilent = this.#others.noteAnswer();
       if (wasSilent && this.#listener === null) this.#discoverListener();
@@ -510,8 +495,6 @@ export class Requester {
     this.#leaderAnnouncements += 1;
     if (this.#mayRequestDirectly) this.#listener = eventSender(subject);
     for (const [token, sent] of [...this.#sent]) this.#settleMessage(token, sent, { kind: "leaderChanged" });
-    // The rival's answer shows whether it checks the id of a message.
-    if (announcerIn(bytes)?.rivalId) this.#discoverListener();
     this.#notifyLeaderWaiters();
   }
 
@@ -578,8 +561,7 @@ export class Requester {
     for (const [position, request] of all.entries()) {
       if (request === null || request.deadlineMs > untilMs) continue;
       all[position] = null;
-      const error = this.#others.objectionTo(null);
-      this.#settle(request, error === null ? { kind: "timedOut" } : { kind: "otherCluster", error });
+      this.#settle(request, { kind: "timedOut" });
     }
   }
 

@@ -42,7 +42,8 @@ test(
       () => undefined,
       () => undefined,
     );
-    link.publish(events(CLUSTER_NAME, "old"), encodeListensEvent("old"));
+    const { clusterId } = simulation.environment.cluster;
+    link.publish(events(CLUSTER_NAME, "old"), encodeListensEvent("old", { clusterId }));
     await simulation.sleep(100);
     deaf.drain();
     await client.kv.put("key", "value");

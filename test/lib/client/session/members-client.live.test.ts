@@ -9,7 +9,6 @@ import { connectMembers } from "../../../../src/lib/client/session/connect.ts";
 import { MembersClient } from "../../../../src/lib/client/session/members-client.ts";
 import { GraftError } from "../../../../src/lib/errors.ts";
 import { connectNats, type NatsLink } from "../../../../src/lib/nats/connection.ts";
-import { operatorRequest } from "../../../../src/lib/nats/subjects.ts";
 import { MembersListener } from "../../../../src/lib/node/server/members-listener.ts";
 import type { MembersHost, MembersReport } from "../../../../src/lib/raft/ports/members.ts";
 import { FakeListener } from "../../raft/driver/fake-listener.ts";
@@ -196,42 +195,21 @@ test("a removal reaches one cluster, even if two leaders have not heard each oth
   expect(leaders.map(({ asked }) => asked).sort()).toEqual([[], ["remove n2", "remove n3"]]);
 });
 
-/** Starts a leader of the previous release, which ignores cluster ids. Returns the changes that it executes. */
-async function oldLeader(clusterId: string): Promise<string[]> {
-  const link = await linkTo("old");
-  const executed: string[] = [];
-  const serve = (subject: string, answerTo: (request: string) => object): unknown =>
-    link.subscribe(
-      subject,
-      ({ bytes, reply }) =>
-        reply && link.publish(reply, Buffer.from(JSON.stringify(answerTo(Buffer.from(bytes).toString())))),
-      () => undefined,
-    );
-  serve(operatorRequest("zy", "status", null), () => ({ report: { clusterId } }));
-  serve("graft.zy.members", (request) => {
-    if (!request.includes('"remove"')) return { type: "members", ...REPORT };
-    executed.push(JSON.parse(request).id);
-    return { type: "done" };
-  });
-  await link.flush();
-  return executed;
-}
-
 const clientOf = async (clusterId: string | undefined, timeoutMs: number): Promise<MembersClient> =>
   new MembersClient({ link: await linkTo("admin"), cluster: "zy", clusterId, timeoutMs });
 
-test("a leader that ignores cluster ids gets a removal only if its status shows the named id", async () => {
-  const executed = await oldLeader("c1");
+test("a leader gets a removal only from a client that names its id, or none", async () => {
+  const { asked } = await node("n1");
   expect(await codeOf((await clientOf("c2", 2000)).remove("n2"))).toBe("WRONG_CLUSTER");
   await (await clientOf("c1", 20_000)).remove("n3");
-  expect(executed).toEqual(["n3"]);
+  expect(asked).toEqual(["remove n3"]);
 });
 
-test.each([undefined, "c1"])("a stray that ignores cluster ids gets no removal for the id %s", async (clusterId) => {
-  await node("n1", {}, "c1", "c2");
-  const executed = await oldLeader("c2");
-  expect(await codeOf((await clientOf(clusterId, 2000)).remove("n2"))).toBe("AMBIGUOUS_CLUSTER");
-  expect(executed).toEqual([]);
+test("of two leaders that hear each other, only the one whose id the client names gets a removal", async () => {
+  const leaders = [await node("n1", {}, "c1", "c2"), await node("n1", {}, "c2", "c1")];
+  expect(await codeOf((await clientOf(undefined, 2000)).remove("n2"))).toBe("AMBIGUOUS_CLUSTER");
+  await (await clientOf("c1", 20_000)).remove("n3");
+  expect(leaders.map(({ asked }) => asked)).toEqual([["remove n3"], []]);
 });
 
 test("an invalid node name is refused with INVALID_OPTION", async () => {
