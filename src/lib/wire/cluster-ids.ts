@@ -18,12 +18,17 @@ export interface Responder {
   readonly rivalId: string | null;
 }
 
+/** Who has sent a response, and whether the response is a failure. */
+export interface ResponseOrigin extends Responder {
+  readonly isFailure: boolean;
+}
+
 /** Returns the bytes that name `clusterId` in a request. Those for null ask the cluster for its id. */
 export const encodeExpectedCluster = (clusterId: string | null): Uint8Array =>
   copyOf(requestEncoder.encode({ clusterId: clusterId ?? "" }).finish(true));
 
 /** Returns null unless `bytes` are a response that names its cluster. */
-export function responderIn(bytes: Uint8Array): (Responder & { readonly isFailure: boolean }) | null {
+export function responderIn(bytes: Uint8Array): ResponseOrigin | null {
   const wire = boundsProblem(bytes, CLIENT_ANSWERS) === null ? tryDecode(responseDecoder, bytes) : null;
   if (wire === null || !isName(wire.clusterId)) return null;
   const rivalId = isName(wire.rivalId) ? wire.rivalId : null;

@@ -20,7 +20,6 @@ import { createCallerCodec } from "../../wire/client-codec.ts";
 import { isName } from "../../wire/names.ts";
 import { isRefusedBySimulation, neverSettled } from "../simulation-seam.ts";
 import type { SessionActivity } from "./activity.ts";
-import { ClusterPin } from "./cluster-pin.ts";
 import { ClusterTiming } from "./cluster-timing.ts";
 import { KvClient } from "./kv-client.ts";
 import { MembersClient } from "./members-client.ts";
@@ -194,7 +193,7 @@ export function commandsOver({
     namespace,
     inbox,
     route: activity?.route,
-    pin: new ClusterPin({ cluster, clusterId, timing, onMoved }),
+    pin: { clusterId, onMoved },
     clock,
     timing,
     isAnswer: isClientResponse,

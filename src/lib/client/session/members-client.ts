@@ -7,7 +7,7 @@
  * to refuse the subject and the inbox before a change is sent, and a later refusal leaves the outcome open.
  *
  * The leaders of all clusters of one name receive each request. So a change names the cluster that the client has
- * pinned (`cluster-pin.ts`). It is sent only after that cluster's leader has listed the members, because with another
+ * pinned (`cluster-choice.ts`). It is sent only after that cluster's leader has listed the members, because with another
  * leader listening, NATS no longer says that the right one is absent.
  */
 
@@ -31,7 +31,7 @@ import {
 } from "../../wire/members-messages.ts";
 import { isName } from "../../wire/names.ts";
 import { ClusterPin } from "./cluster-pin.ts";
-import { operatorRollCaller } from "./operator-roll-call.ts";
+import { isAbsentFromStatus } from "./operator-roll-call.ts";
 
 /** How long one attempt of `list` waits. A frozen leader never answers, and a retry can reach the next leader. */
 const LIST_WAIT_MS = 1000;
@@ -75,7 +75,7 @@ export class MembersClient {
   constructor(options: MembersClientOptions) {
     this.#options = options;
     const { link, cluster, clusterId } = options;
-    this.#pin = new ClusterPin({ cluster, clusterId });
+    this.#pin = new ClusterPin({ cluster, clusterId, callRoll: (id) => isAbsentFromStatus(link, cluster, id) });
     link.watch({
       onPublicationRefused: (subject, reason) => {
         if (subject === members(cluster))
@@ -185,14 +185,13 @@ export class MembersClient {
     if (isNoResponders) return call.retry();
     const answer = answerFrom(bytes);
     if (answer === null) return;
-    const caller = operatorRollCaller(this.#options.link, this.#options.cluster);
     if (answer.type === "otherCluster") {
-      call.refusal = this.#pin.refusedBy(answer, caller);
+      call.refusal = this.#pin.refusedBy(answer);
       return;
     }
     if (answer.type !== "members") return call.handleAnswer(answer);
     const { clusterId, rivalId = null } = answer;
-    this.#pin.hearsLeader({ clusterId, rivalId }, caller);
+    this.#pin.step({ type: "announced", leader: { clusterId, rivalId }, sharesSubject: false });
     this.#pin.servedBy(clusterId);
     // Two leaders that have not heard each other yet both serve a request that names no cluster.
     if (clusterId === this.#pin.id) call.handleAnswer(answer);

@@ -8,17 +8,13 @@ import { operatorInbox, operatorRequest } from "../../nats/subjects.ts";
 import { sleep } from "../../platform/timers.ts";
 import { objectIn } from "../../wire/json.ts";
 import { isName } from "../../wire/names.ts";
-import type { RollCaller } from "./cluster-pin.ts";
 import { ROLL_CALL_ROUND_MS } from "./roll-call.ts";
 
-export function operatorRollCaller(link: NatsLink, cluster: string): RollCaller {
-  return {
-    async callRoll(clusterId) {
-      const ids = await clusterIdsInStatus(link, cluster);
-      // The answers of another cluster show that the connection works, and that NATS permits the request.
-      return ids.length > 0 && !ids.includes(clusterId);
-    },
-  };
+/** Resolves with true if no node of the cluster `clusterId` has answered, although the connection works. */
+export async function isAbsentFromStatus(link: NatsLink, cluster: string, clusterId: string): Promise<boolean> {
+  const ids = await clusterIdsInStatus(link, cluster);
+  // The answers of another cluster show that the connection works, and that NATS permits the request.
+  return ids.length > 0 && !ids.includes(clusterId);
 }
 
 /** Returns the ids of the clusters whose nodes answer a request for their status within one round. */

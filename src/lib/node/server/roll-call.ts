@@ -1,6 +1,6 @@
 /**
  * Answers the roll calls of clients, whatever the node's role. A client that only a restored cluster answers makes one
- * to find out whether its own cluster is gone or merely has no leader (`client/session/cluster-pin.ts`).
+ * to find out whether its own cluster is gone or merely has no leader (`client/session/cluster-choice.ts`).
  *
  * A node subscribes only while it has a rival. Otherwise NATS could no longer tell a client at once, with a 503, that
  * no node listens.

@@ -5,6 +5,7 @@
 import { randomBytes } from "node:crypto";
 import { ClusterPin } from "../../client/session/cluster-pin.ts";
 import { checkClientOptions, OPTIONS } from "../../client/session/connect.ts";
+import { isAbsentFromStatus } from "../../client/session/operator-roll-call.ts";
 import { clientClosed, GraftError, invalidOption } from "../../errors.ts";
 import type { NatsClientConnection } from "../../nats/client-connection.ts";
 import { adoptNats, connectNats, type NatsOptions } from "../../nats/connection.ts";
@@ -70,7 +71,7 @@ export class OperatorChannel {
   constructor(link: NatsLink, cluster: string, clusterId?: string) {
     this.link = link;
     this.cluster = cluster;
-    this.pin = new ClusterPin({ cluster, clusterId });
+    this.pin = new ClusterPin({ cluster, clusterId, callRoll: (id) => isAbsentFromStatus(link, cluster, id) });
     link.watch({
       // A reply that is sent while the connection is down is lost.
       onDown: () => {

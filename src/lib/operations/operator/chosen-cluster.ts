@@ -5,7 +5,6 @@
  * clusters of the name have a quorum.
  */
 import { wrongCluster } from "../../client/session/cluster-errors.ts";
-import { operatorRollCaller } from "../../client/session/operator-roll-call.ts";
 import type { OperatorChannel } from "./channel.ts";
 import type { NodeStatus } from "./node-status.ts";
 import { clustersIn } from "./strangers.ts";
@@ -15,7 +14,7 @@ import { clustersIn } from "./strangers.ts";
  * of `statuses` belongs to a cluster with a quorum, or one belongs to the pinned cluster.
  * @throws GraftError AMBIGUOUS_CLUSTER; WRONG_CLUSTER if only other clusters than the pinned one have answered
  */
-export function chooseCluster({ link, cluster, pin }: OperatorChannel, statuses: readonly NodeStatus[]): void {
+export function chooseCluster({ cluster, pin }: OperatorChannel, statuses: readonly NodeStatus[]): void {
   const clusters = clustersIn(statuses, pin.id);
   const [first] = clusters;
   if (first === undefined) return;
@@ -30,5 +29,5 @@ export function chooseCluster({ link, cluster, pin }: OperatorChannel, statuses:
   const heardRival = statuses.find(({ report, rivalId }) => report?.clusterId === clusterId && rivalId)?.rivalId;
   const rivalId = second?.clusterId ?? heardRival ?? null;
   if (pin.id === null && rivalId === null) return pin.servedBy(clusterId);
-  throw pin.refusedBy({ clusterId, rivalId }, operatorRollCaller(link, cluster));
+  throw pin.refusedBy({ clusterId, rivalId });
 }
