@@ -1,8 +1,8 @@
 /**
  * Tests the operator's client against fake nodes on an in-memory NATS server, with lost answers, leader changes and
- * nodes of earlier releases.
+ * nodes of earlier releases. Time is virtual.
  */
-import { expect, onTestFinished, test } from "vitest";
+import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { GraftError } from "../../../src/lib/errors.ts";
 import { noLog } from "../../../src/lib/nats/log.ts";
 import { storeCapacity } from "../../../src/lib/operations/manage/capacity.ts";
@@ -11,23 +11,30 @@ import { Operator } from "../../../src/lib/operations/manage/operator.ts";
 import { OperatorChannel } from "../../../src/lib/operations/operator/channel.ts";
 import { listenToOperator, type OperatorHandler } from "../../../src/lib/operations/operator/listener.ts";
 import { encodeStatus } from "../../../src/lib/operations/operator/node-status.ts";
-import { realClock } from "../../../src/lib/platform/real-clock.ts";
 import { Store } from "../../../src/lib/store/store.ts";
 import { type LoggedStoreCommand, loggedCommands, storeCommands } from "../../../src/lib/wire/store-codec.ts";
 import { MemoryNats } from "../../support/memory-nats.ts";
+import type { VirtualClock } from "../../support/virtual-clock.ts";
+import { pauseOn, runningClock } from "../client/session/virtual-time.ts";
 import { judged, statusOf } from "./operator/statuses.ts";
 
 const EMPTY = new Uint8Array();
 
+let clock: VirtualClock;
+
+beforeEach(() => {
+  clock = runningClock();
+});
+
 function operatorOf(verbs: Record<string, OperatorHandler> | null, timeoutMs = 60_000): Operator {
-  const nats = new MemoryNats(realClock);
+  const nats = new MemoryNats(clock);
   const status: OperatorHandler = (_, reply) => reply(encodeStatus(statusOf("n1")));
   if (verbs !== null)
     listenToOperator(
       { link: nats.connect(), clusterName: "graft", self: { id: "n1", incarnation: "00" }, log: noLog },
       { status, ...verbs },
     );
-  const operator = new Operator(new OperatorChannel(nats.connect(), "graft"), timeoutMs);
+  const operator = new Operator(new OperatorChannel(nats.connect(), "graft", undefined, clock), timeoutMs);
   onTestFinished(() => operator.close());
   return operator;
 }
@@ -117,7 +124,7 @@ test("if the leader never answers, a listing fails with NO_LEADER and a change f
   await expect(operator.namespaces()).rejects.toMatchObject({ code: "NO_LEADER" });
   wasSent = false;
   const code = await operator.createNamespace("shop").catch((error: GraftError) => error.code);
-  expect(code).toBe(wasSent ? "UNCERTAIN" : "NO_LEADER");
+  expect([code, wasSent]).toEqual(["UNCERTAIN", true]);
 });
 
 test("a call fails at once with NO_LEADER if there is no cluster", async () => {
@@ -169,9 +176,7 @@ test.each([
 ])("concurrent %s share their requests for the status", async (_, searches, call) => {
   const { node, operator } = countingStatus();
   await Promise.all(Array.from({ length: 300 }, () => call(operator)));
-  // On a host that stalls, a search and an attempt can time out and be repeated.
-  expect(node.statusRequests).toBeGreaterThanOrEqual(searches);
-  expect(node.statusRequests).toBeLessThan(10);
+  expect(node.statusRequests).toBe(searches);
 });
 
 test("a call that has joined a search for the leader goes on when the call that started the search has run out of time", async () => {
@@ -179,7 +184,7 @@ test("a call that has joined a search for the leader goes on when the call that 
   node.leads = false;
   const first = operator.namespaces().catch((error: GraftError) => error.code);
   // Each search sends two requests, so the second search has begun, and the first call has less than a second left.
-  await expect.poll(() => node.statusRequests).toBeGreaterThan(2);
+  while (node.statusRequests <= 2) await pauseOn(clock, 50);
   const second = operator.namespaces();
   expect(await first).toBe("NO_LEADER");
   node.leads = true;

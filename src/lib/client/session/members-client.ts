@@ -17,10 +17,11 @@ import type { LinkFrame, NatsLink } from "../../nats/link.ts";
 import { awaitRefusals, trySubject } from "../../nats/refusals.ts";
 import { members, operatorInbox } from "../../nats/subjects.ts";
 import { within } from "../../platform/deadline.ts";
+import { realClock } from "../../platform/real-clock.ts";
 import { namingCluster } from "../../platform/timeouts.ts";
-import { hostNowMs, setTimeout } from "../../platform/timers.ts";
 import { withResolvers } from "../../platform/with-resolvers.ts";
 import type { NodeId } from "../../raft/core/types.ts";
+import type { Clock } from "../../raft/ports/clock.ts";
 import type { MembersReport, MembersRequest } from "../../raft/ports/members.ts";
 import {
   answerFrom,
@@ -30,8 +31,9 @@ import {
   REMOVAL_TIMEOUT_MS_MAX,
 } from "../../wire/members-messages.ts";
 import { isName } from "../../wire/names.ts";
-import { ClusterPin } from "./cluster-pin.ts";
-import { isAbsentFromStatus } from "./operator-roll-call.ts";
+import type { ClusterPin } from "./cluster-pin.ts";
+import { newOperatorPin } from "./operator-pin.ts";
+import { type AttemptResult, retryUntilAnswered } from "./operator-retries.ts";
 
 /** How long one attempt of `list` waits. A frozen leader never answers, and a retry can reach the next leader. */
 const LIST_WAIT_MS = 1000;
@@ -56,6 +58,8 @@ export interface MembersClientOptions {
   readonly timeoutMs: number;
   /** The time limit of `remove`. Default: `timeoutMs`. */
   readonly removalTimeoutMs?: number;
+  /** The default is the real clock. */
+  readonly clock?: Clock;
 }
 
 /**
@@ -67,6 +71,7 @@ export interface MembersClientOptions {
  */
 export class MembersClient {
   readonly #options: MembersClientOptions;
+  readonly #clock: Clock;
   readonly #calls = new Set<Call>();
   readonly #pin: ClusterPin;
   #isClosed = false;
@@ -74,8 +79,9 @@ export class MembersClient {
   /** Use `connectMembers` instead. */
   constructor(options: MembersClientOptions) {
     this.#options = options;
-    const { link, cluster, clusterId } = options;
-    this.#pin = new ClusterPin({ cluster, clusterId, callRoll: (id) => isAbsentFromStatus(link, cluster, id) });
+    const { link, cluster, clusterId, clock = realClock } = options;
+    this.#clock = clock;
+    this.#pin = newOperatorPin(link, clock, cluster, clusterId);
     link.watch({
       onPublicationRefused: (subject, reason) => {
         if (subject === members(cluster))
@@ -132,7 +138,7 @@ export class MembersClient {
   }
 
   async #request(request: MembersRequest): Promise<Done> {
-    const endsAtMs = hostNowMs() + this.#timeoutOf(request);
+    const endsAtMs = this.#clock.nowMs() + this.#timeoutOf(request);
     if (request.type !== "list") await this.#send({ type: "list" }, endsAtMs);
     return this.#send(request, endsAtMs);
   }
@@ -144,8 +150,7 @@ export class MembersClient {
   async #send(request: MembersRequest, endsAtMs: number): Promise<Done> {
     if (this.#isClosed) throw clientClosed();
     const { link, cluster } = this.#options;
-    const timeoutMs = this.#timeoutOf(request);
-    const call = new Call(request.type, endsAtMs);
+    const call = new Call(request.type, endsAtMs, this.#clock);
     let answers: { drain(): void } | undefined;
     this.#calls.add(call);
     try {
@@ -157,28 +162,43 @@ export class MembersClient {
         (frame) => this.#receive(call, frame),
         (reason) => call.abandon(natsRefused(link, "an inbox", reason)),
       );
-      for (;;) {
-        const isSent =
-          (request.type === "list" || (await this.#mayChange(call))) &&
-          link.publish(members(cluster), this.#encoded(withTimeLeft(request, call)), inbox);
-        call.mayBeDone = request.type !== "list" && (isSent || call.isInDoubt);
-        const answer = isSent ? await this.#answerTo(request, call, newInbox()) : "retry";
-        if (typeof answer === "object") return answer;
-        // A retry needs enough time left to receive its answer.
-        const isOver = call.leftMs <= 2 * RETRY_MS;
-        if (request.type !== "list" && (answer === "late" || (isOver && call.isInDoubt)))
-          throw uncertain(`no answer within ${timeoutMs} ms`);
-        if (isOver) throw call.refusal ?? noLeader(cluster, isSent ? answer : "unsent");
-        if (answer === "retry") call.mayBeDone &&= call.isInDoubt;
-        const meanwhile = answer === "retry" ? await within(call.answered, RETRY_MS) : answer;
-        if (meanwhile !== "late") return meanwhile;
-      }
+      return await retryUntilAnswered({
+        clock: this.#clock,
+        leftMs: () => call.leftMs,
+        // The pause, and as much again for the answer.
+        retryNeedsMs: 2 * RETRY_MS,
+        signal: call.ended,
+        attempt: () => this.#attempt(request, call, inbox, newInbox),
+      });
     } catch (error) {
       return namingCluster(cluster)(error);
     } finally {
       this.#calls.delete(call);
       answers?.drain();
     }
+  }
+
+  async #attempt(
+    request: MembersRequest,
+    call: Call,
+    inbox: string,
+    newInbox: () => string,
+  ): Promise<AttemptResult<Done>> {
+    if (call.ended.aborted) return { type: "answered", answer: await call.answered };
+    const { link, cluster } = this.#options;
+    const isChange = request.type !== "list";
+    const isSent =
+      (!isChange || (await this.#mayChange(call))) &&
+      link.publish(members(cluster), this.#encoded(withTimeLeft(request, call)), inbox);
+    call.mayBeDone = isChange && (isSent || call.isInDoubt);
+    const answer = isSent ? await this.#answerTo(request, call, newInbox()) : "retry";
+    if (typeof answer === "object") return { type: "answered", answer };
+    if (answer === "retry") call.mayBeDone &&= call.isInDoubt;
+    const error = call.mayBeDone
+      ? uncertain(`no answer within ${this.#timeoutOf(request)} ms`)
+      : (call.refusal ?? noLeader(cluster, isSent ? answer : "unsent"));
+    if (isChange && answer === "late") throw error;
+    return { type: "failed", error, pauseMs: answer === "retry" ? RETRY_MS : 0 };
   }
 
   #receive(call: Call, { bytes, isNoResponders }: LinkFrame): void {
@@ -214,7 +234,8 @@ export class MembersClient {
     };
     const trial = link.subscribe(ofLink(), () => undefined, onRefused);
     try {
-      await within(Promise.race([call.answered, awaitRefusals(link)]), Math.min(LIST_WAIT_MS, call.leftMs / 4));
+      const waitMs = Math.min(LIST_WAIT_MS, call.leftMs / 4);
+      await within(Promise.race([call.answered, awaitRefusals(link)]), waitMs, this.#clock);
       return isRefused ? ofOperator : ofLink;
     } finally {
       trial.drain();
@@ -229,7 +250,7 @@ export class MembersClient {
   async #mayChange(call: Call): Promise<boolean> {
     const { link, cluster } = this.#options;
     const tried = trySubject(link, members(cluster));
-    return (await within(Promise.race([call.answered, tried]), call.leftMs)) === true && !this.#isClosed;
+    return (await within(Promise.race([call.answered, tried]), call.leftMs, this.#clock)) === true && !this.#isClosed;
   }
 
   /**
@@ -238,7 +259,7 @@ export class MembersClient {
    */
   async #answerTo(request: MembersRequest, call: Call, inbox: string): Promise<Done | "retry" | "late"> {
     const next = call.next();
-    if (request.type === "list") return within(next, Math.min(call.leftMs, LIST_WAIT_MS));
+    if (request.type === "list") return within(next, Math.min(call.leftMs, LIST_WAIT_MS), this.#clock);
     const { link, cluster } = this.#options;
     const timeoutMs = this.#timeoutOf(request);
     const onReport = (frame: LinkFrame): void => {
@@ -249,7 +270,7 @@ export class MembersClient {
     const reports = link.subscribe(inbox, onReport, () => undefined);
     try {
       for (;;) {
-        const answer = await within(next, Math.min(call.leftMs, timeoutMs / 2, DRAIN_POLL_MS));
+        const answer = await within(next, Math.min(call.leftMs, timeoutMs / 2, DRAIN_POLL_MS), this.#clock);
         if (answer !== "late" || call.leftMs <= 0) return answer;
         if (!call.isExtended) link.publish(members(cluster), this.#encoded({ type: "list" }), inbox);
       }
@@ -277,25 +298,32 @@ class Call {
   /** The latest refusal by another cluster, unless the client's own cluster has answered since. */
   refusal: GraftError | null = null;
   readonly #type: MembersRequest["type"];
+  readonly #clock: Clock;
   #endsAtMs: number;
   #retry: () => void = () => undefined;
   readonly #answer = withResolvers<Done>();
   /** Resolves with the answer, or rejects with the leader's GraftError. */
   readonly answered = this.#answer.promise;
+  readonly #ending = new AbortController();
+  /** Aborts when `answered` has settled. */
+  readonly ended = this.#ending.signal;
 
-  constructor(type: MembersRequest["type"], endsAtMs: number) {
+  constructor(type: MembersRequest["type"], endsAtMs: number, clock: Clock) {
     this.#type = type;
+    this.#clock = clock;
     this.#endsAtMs = endsAtMs;
-    this.answered.catch(() => undefined); // The promise may be rejected after the caller has stopped waiting.
+    const end = (): void => this.#ending.abort();
+    // This also handles a rejection that comes after the caller has stopped waiting.
+    this.answered.then(end, end);
   }
 
   get leftMs(): number {
-    return this.#endsAtMs - hostNowMs();
+    return this.#endsAtMs - this.#clock.nowMs();
   }
 
   /** Moves the deadline to `ms` from now. Only the first call has an effect. */
   extend(ms: number): void {
-    if (!this.isExtended) this.#endsAtMs = hostNowMs() + ms;
+    if (!this.isExtended) this.#endsAtMs = this.#clock.nowMs() + ms;
     this.isExtended = true;
   }
 
@@ -319,7 +347,7 @@ class Call {
   handleAnswer(answer: Exclude<MembersAnswer, { type: "otherCluster" }>): void {
     this.refusal = null;
     if (answer.type !== "error") this.#answer.resolve(answer);
-    else if (answer.code === "NOT_LEADER") setTimeout(() => this.#retryInDoubt(), RETRY_MS);
+    else if (answer.code === "NOT_LEADER") this.#clock.at(this.#clock.nowMs() + RETRY_MS, () => this.#retryInDoubt());
     else if (answer.code === "CHANGE_UNDER_WAY" && this.isInDoubt) this.#retry();
     else if (this.#type === "remove" && this.isInDoubt && AFTER_REMOVAL.includes(answer.code))
       this.abandon(membersErrorOf(answer));

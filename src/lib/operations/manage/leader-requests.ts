@@ -8,15 +8,15 @@
  * concurrent changes.
  */
 
+import { type AttemptResult, retryUntilAnswered } from "../../client/session/operator-retries.ts";
 import { clientClosed, GraftError, isGraftError, NO_LEADER_CAUSES } from "../../errors.ts";
 import type { LinkFrame } from "../../nats/link.ts";
 import { subjectChecker } from "../../nats/refusals.ts";
 import { operatorRequest } from "../../nats/subjects.ts";
 import { within } from "../../platform/deadline.ts";
-import { realClock } from "../../platform/real-clock.ts";
 import { SharedCall } from "../../platform/shared-call.ts";
 import { abortable, abortablePause, sharedController } from "../../platform/signals.ts";
-import { hostNowMs } from "../../platform/timers.ts";
+import type { Clock } from "../../raft/ports/clock.ts";
 import { type Addressee, addresseeOf } from "../operator/addressing.ts";
 import type { OperatorChannel } from "../operator/channel.ts";
 import { chooseCluster } from "../operator/chosen-cluster.ts";
@@ -52,7 +52,19 @@ const ABOUT_THE_STATE: readonly string[] = ["NAMESPACE_EXISTS", "UNKNOWN_NAMESPA
 
 type RequestKind = "read" | "change";
 
+/** The state of one request across all its attempts. */
+interface LeaderRequest {
+  readonly bytes: Uint8Array;
+  readonly kind: RequestKind;
+  readonly leftMs: () => number;
+  /** How long the next attempt waits for its answer. */
+  attemptMs: number;
+  /** True once a copy of a change may have been executed. */
+  isInDoubt: boolean;
+}
+
 export class LeaderRequests {
+  readonly #clock: Clock;
   readonly #channel: OperatorChannel;
   readonly #timeoutMs: number;
   readonly #checkSubject: (subject: string) => Promise<void>;
@@ -61,6 +73,7 @@ export class LeaderRequests {
   #lastAnswer: { readonly from: Addressee; readonly atMs: number } | null = null;
 
   constructor(channel: OperatorChannel, timeoutMs: number) {
+    this.#clock = channel.clock;
     this.#channel = channel;
     this.#timeoutMs = timeoutMs;
     this.#checkSubject = subjectChecker(channel.link);
@@ -70,42 +83,18 @@ export class LeaderRequests {
    * @throws GraftError UNCERTAIN if a change may have been executed; otherwise NO_LEADER, FEATURE_NOT_ENABLED,
    * WRONG_CLUSTER, AMBIGUOUS_CLUSTER, NATS_REFUSED, NATS_UNREACHABLE, CLIENT_CLOSED or the leader's error
    */
-  async send(bytes: Uint8Array, kind: RequestKind): Promise<Uint8Array> {
-    const endsAtMs = hostNowMs() + this.#timeoutMs;
-    const leftMs = (): number => Math.max(1, Math.ceil(endsAtMs - hostNowMs()));
-    let isInDoubt = false;
-    for (let attemptMs = FIRST_ATTEMPT_MS; ; ) {
-      let isSent = false;
-      try {
-        this.#closing.signal.throwIfAborted();
-        const leader = this.#knownLeader() ?? (await this.#joinSearch(kind, leftMs));
-        this.#closing.signal.throwIfAborted();
-        isSent = true;
-        const answer = await this.#channel.request(
-          MANAGE_VERB,
-          leader,
-          bytes,
-          Math.min(attemptMs, leftMs()),
-          isManageAnswer,
-        );
-        this.#lastAnswer = { from: leader, atMs: hostNowMs() };
-        return answer;
-      } catch (error) {
-        if (!isGraftError(error) || ABOUT_THE_STATE.includes(error.code)) throw error;
-        const { code, values } = error;
-        this.#lastAnswer = null;
-        if (code === "TIMED_OUT") attemptMs *= 2;
-        isInDoubt ||= kind === "change" && isSent && (IN_DOUBT.includes(code) || ABANDONED.includes(code));
-        const mayPass = (NOT_EXECUTED.includes(code) || IN_DOUBT.includes(code)) && values.reason !== NO_CLUSTER;
-        if (!mayPass || leftMs() <= RETRY_MS) throw isInDoubt ? uncertain(error) : this.#final(error);
-      }
-      await this.sleep(RETRY_MS);
-    }
+  send(bytes: Uint8Array, kind: RequestKind): Promise<Uint8Array> {
+    const clock = this.#clock;
+    const endsAtMs = clock.nowMs() + this.#timeoutMs;
+    const leftMs = (): number => Math.max(1, Math.ceil(endsAtMs - clock.nowMs()));
+    const request: LeaderRequest = { bytes, kind, leftMs, attemptMs: FIRST_ATTEMPT_MS, isInDoubt: false };
+    const attempt = (): Promise<AttemptResult<Uint8Array>> => this.#attempt(request);
+    return retryUntilAnswered({ clock, leftMs, retryNeedsMs: RETRY_MS, signal: this.#closing.signal, attempt });
   }
 
   /** Ends early when the channel is closed. */
   sleep(ms: number): Promise<void> {
-    return abortablePause(realClock, ms, this.#closing.signal);
+    return abortablePause(this.#clock, ms, this.#closing.signal);
   }
 
   async close(): Promise<void> {
@@ -113,9 +102,34 @@ export class LeaderRequests {
     await this.#channel.close();
   }
 
+  async #attempt(request: LeaderRequest): Promise<AttemptResult<Uint8Array>> {
+    const { bytes, kind, leftMs } = request;
+    let isSent = false;
+    try {
+      this.#closing.signal.throwIfAborted();
+      const leader = this.#knownLeader() ?? (await this.#joinSearch(kind, leftMs));
+      this.#closing.signal.throwIfAborted();
+      isSent = true;
+      const waitMs = Math.min(request.attemptMs, leftMs());
+      const answer = await this.#channel.request(MANAGE_VERB, leader, bytes, waitMs, isManageAnswer);
+      this.#lastAnswer = { from: leader, atMs: this.#clock.nowMs() };
+      return { type: "answered", answer };
+    } catch (cause) {
+      if (!isGraftError(cause) || ABOUT_THE_STATE.includes(cause.code)) throw cause;
+      const { code, values } = cause;
+      this.#lastAnswer = null;
+      if (code === "TIMED_OUT") request.attemptMs *= 2;
+      request.isInDoubt ||= kind === "change" && isSent && (IN_DOUBT.includes(code) || ABANDONED.includes(code));
+      const error = request.isInDoubt ? uncertain(cause) : this.#final(cause);
+      const mayPass = (NOT_EXECUTED.includes(code) || IN_DOUBT.includes(code)) && values.reason !== NO_CLUSTER;
+      if (!mayPass) throw error;
+      return { type: "failed", error, pauseMs: RETRY_MS };
+    }
+  }
+
   #knownLeader(): Addressee | null {
     const last = this.#lastAnswer;
-    return last !== null && hostNowMs() - last.atMs < LEADER_KNOWN_MS ? last.from : null;
+    return last !== null && this.#clock.nowMs() - last.atMs < LEADER_KNOWN_MS ? last.from : null;
   }
 
   /** A search ends by the deadline of the request that has started it, which may be later than that of this request. */
@@ -136,7 +150,7 @@ export class LeaderRequests {
   }
 
   async #inTime<T>(step: Promise<T>, waitMs: number): Promise<T> {
-    const result = await within(step, waitMs);
+    const result = await within(step, waitMs, this.#clock);
     if (result === "late") throw noLeader(this.#channel.cluster, "no answer in time");
     return result;
   }
@@ -178,7 +192,7 @@ export class LeaderRequests {
       end = this.#channel.send("status", null, new Uint8Array(), { onReply, onError });
     });
     try {
-      if ((await within(isFound, waitMs)) === true && pin.id === null) await this.sleep(GRACE_MS);
+      if ((await within(isFound, waitMs, this.#clock)) === true && pin.id === null) await this.sleep(GRACE_MS);
       return statuses;
     } finally {
       end();

@@ -3,9 +3,9 @@
  * and receives the replies.
  */
 import { randomBytes } from "node:crypto";
-import { ClusterPin } from "../../client/session/cluster-pin.ts";
+import type { ClusterPin } from "../../client/session/cluster-pin.ts";
 import { checkClientOptions, OPTIONS } from "../../client/session/connect.ts";
-import { isAbsentFromStatus } from "../../client/session/operator-roll-call.ts";
+import { newOperatorPin } from "../../client/session/operator-pin.ts";
 import { clientClosed, GraftError, invalidOption } from "../../errors.ts";
 import type { NatsClientConnection } from "../../nats/client-connection.ts";
 import { adoptNats, connectNats, type NatsOptions } from "../../nats/connection.ts";
@@ -13,7 +13,9 @@ import { natsRefused, natsUnreachable } from "../../nats/errors.ts";
 import type { LinkFrame, NatsLink } from "../../nats/link.ts";
 import { operatorInbox, operatorRequest } from "../../nats/subjects.ts";
 import { within } from "../../platform/deadline.ts";
+import { realClock } from "../../platform/real-clock.ts";
 import { queueMicrotask } from "../../platform/timers.ts";
+import type { Clock } from "../../raft/ports/clock.ts";
 import { answerFrom, membersErrorOf } from "../../wire/members-messages.ts";
 import { type Addressee, addressed, unmarked } from "./addressing.ts";
 
@@ -62,16 +64,18 @@ export async function openOperatorChannel(
 
 export class OperatorChannel {
   readonly link: NatsLink;
+  readonly clock: Clock;
   readonly cluster: string;
   /** The cluster whose nodes are addressed. Asking for the status pins none (see `chosen-cluster.ts`). */
   readonly pin: ClusterPin;
   readonly #open = new Set<{ readonly subject: string; readonly handlers: ReplyHandlers }>();
 
   /** The channel closes `link` when it is closed. */
-  constructor(link: NatsLink, cluster: string, clusterId?: string) {
+  constructor(link: NatsLink, cluster: string, clusterId?: string, clock: Clock = realClock) {
     this.link = link;
+    this.clock = clock;
     this.cluster = cluster;
-    this.pin = new ClusterPin({ cluster, clusterId, callRoll: (id) => isAbsentFromStatus(link, cluster, id) });
+    this.pin = newOperatorPin(link, clock, cluster, clusterId);
     link.watch({
       // A reply that is sent while the connection is down is lost.
       onDown: () => {
@@ -138,7 +142,7 @@ export class OperatorChannel {
       };
       end = this.send(verb, to, bytes, { onReply, onError });
     });
-    const answer = await within(answered, timeoutMs).finally(end);
+    const answer = await within(answered, timeoutMs, this.clock).finally(end);
     if (answer !== "late") return answer;
     const { cluster } = this;
     const message = `${id} of the cluster ${cluster} did not answer ${verb} within ${timeoutMs} ms`;

@@ -10,7 +10,6 @@ import type { GraftError } from "../../errors.ts";
 import type { LinkFrame } from "../../nats/link.ts";
 import { members as membersSubject } from "../../nats/subjects.ts";
 import { within } from "../../platform/deadline.ts";
-import { hostNowMs } from "../../platform/timers.ts";
 import type { MembersReport } from "../../raft/ports/members.ts";
 import { answerFrom } from "../../wire/members-messages.ts";
 import { type OperatorChannel, type OperatorOptions, openOperatorChannel } from "./channel.ts";
@@ -76,7 +75,7 @@ export async function requestStatus(
   expectedId = channel.pin.id,
 ): Promise<ClusterStatus> {
   const halfMs = Math.min(timeoutMs, TIMEOUT_MS_MAX) / 2;
-  const endsAtMs = hostNowMs() + 2 * halfMs;
+  const endsAtMs = channel.clock.nowMs() + 2 * halfMs;
   const round = new StatusRound(channel);
   const isExpected = ({ report }: NodeStatus): boolean => expectedId === null || report?.clusterId === expectedId;
   const haveAllAnswered = (): boolean => round.statuses.some(isExpected) && isComplete(round.statuses, expectedId);
@@ -89,7 +88,7 @@ export async function requestStatus(
     const wasComplete = haveAllAnswered();
     await round.wait(() => false, GRACE_MS);
     // If the first node of another cluster has answered only now, its other members would be taken for down.
-    if (wasComplete) await round.wait(haveAllAnswered, endsAtMs - hostNowMs());
+    if (wasComplete) await round.wait(haveAllAnswered, endsAtMs - channel.clock.nowMs());
     return judgeCluster(channel.cluster, round, expectedId);
   } finally {
     round.end();
@@ -102,7 +101,7 @@ class StatusRound implements Answers {
   members: MembersReport | null = null;
   waitedMs = 0;
   hasSubscribers = true;
-  readonly #startedMs = hostNowMs();
+  readonly #startedMs: number;
   readonly #channel: OperatorChannel;
   readonly #ends: (() => void)[] = [];
   #error: GraftError | null = null;
@@ -110,6 +109,7 @@ class StatusRound implements Answers {
 
   constructor(channel: OperatorChannel) {
     this.#channel = channel;
+    this.#startedMs = channel.clock.nowMs();
     const onReply = ({ bytes, isNoResponders }: LinkFrame): void => {
       if (isNoResponders) this.hasSubscribers = false;
       const status = statusFrom(bytes);
@@ -126,7 +126,7 @@ class StatusRound implements Answers {
   /** The status is judged without the list if this request fails. */
   requestMembers(): void {
     const channel = this.#channel;
-    this.waitedMs = hostNowMs() - this.#startedMs;
+    this.waitedMs = channel.clock.nowMs() - this.#startedMs;
     const onReply = ({ bytes }: LinkFrame): void => {
       const answer = answerFrom(bytes);
       if (answer?.type === "members" && answer.term >= (this.members?.term ?? 0)) this.members = answer;
@@ -143,7 +143,7 @@ class StatusRound implements Answers {
       };
     });
     this.#onChange();
-    await within(done, waitMs);
+    await within(done, waitMs, this.#channel.clock);
     if (this.#error !== null) throw this.#error;
   }
 

@@ -13,18 +13,29 @@ import { READS_IN_FLIGHT, ReadSize } from "../../../../src/lib/operations/backup
 import { CHUNK_BYTES_MAX, encodeRequest } from "../../../../src/lib/operations/backup/transfer-messages.ts";
 import { OperatorChannel } from "../../../../src/lib/operations/operator/channel.ts";
 import { listenToOperator } from "../../../../src/lib/operations/operator/listener.ts";
+import { realClock } from "../../../../src/lib/platform/real-clock.ts";
 import { configurationOfVoters } from "../../../../src/lib/raft/core/types.ts";
+import type { Clock } from "../../../../src/lib/raft/ports/clock.ts";
 import type { PinnedSnapshot } from "../../../../src/lib/raft/ports/snapshots.ts";
 import { useFakeHostTime } from "../../../support/fake-timers.ts";
 import { MemoryNats } from "../../../support/memory-nats.ts";
 
 const QUIET = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
 
+/** The real clock has one timer for the whole thread, which must not be left armed on fake time. */
+const CLOCK: Clock = {
+  ...realClock,
+  at(atMs, callback) {
+    const timer = setTimeout(callback, atMs - realClock.nowMs());
+    return { cancel: () => clearTimeout(timer) };
+  },
+};
+
 function fixture(bytes = 300_000) {
   const data = randomBytes(bytes);
   const nats = new MemoryNats({ afterInput: queueMicrotask });
   const link = nats.connect();
-  const channel = new OperatorChannel(nats.connect(), "c");
+  const channel = new OperatorChannel(nats.connect(), "c", undefined, CLOCK);
   const node = {
     pins: 0,
     releases: 0,

@@ -1,5 +1,5 @@
 /** Two processes run under the id n1, and the operator's requests must reach only the member. */
-import { expect, onTestFinished, test, vi } from "vitest";
+import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { GraftError } from "../../../../src/lib/errors.ts";
 import { noLog } from "../../../../src/lib/nats/log.ts";
 import { Operator } from "../../../../src/lib/operations/manage/operator.ts";
@@ -7,13 +7,19 @@ import { addresseeOf } from "../../../../src/lib/operations/operator/addressing.
 import { OperatorChannel } from "../../../../src/lib/operations/operator/channel.ts";
 import { listenToOperator } from "../../../../src/lib/operations/operator/listener.ts";
 import { encodeStatus } from "../../../../src/lib/operations/operator/node-status.ts";
-import { realClock } from "../../../../src/lib/platform/real-clock.ts";
-import { useFakeHostTime } from "../../../support/fake-timers.ts";
 import { MemoryNats } from "../../../support/memory-nats.ts";
+import type { VirtualClock } from "../../../support/virtual-clock.ts";
+import { pauseOn, runningClock } from "../../client/session/virtual-time.ts";
 import { statusOf } from "./statuses.ts";
 
 const PATIENCE_MS = 60_000;
 const EMPTY = new Uint8Array();
+
+let clock: VirtualClock;
+
+beforeEach(() => {
+  clock = runningClock();
+});
 
 /** Runs the listener of a node n1. `answer` returns the reply to `manage`, or throws. */
 function listen(nats, status, answer, link = nats.connect()) {
@@ -29,27 +35,27 @@ function listen(nats, status, answer, link = nats.connect()) {
 
 const STRANGER = statusOf("n1", { incarnation: "old", role: "follower" });
 /** The member answers last, as a leader does that must first commit the change. */
-const later = (text) => () => new Promise((resolve) => setTimeout(resolve, 20, text));
+const later = (text) => () => pauseOn(clock, 20).then(() => text);
 
 test("an operator's change succeeds at the first attempt on a leader whose replaced predecessor still answers to the same id", async () => {
-  const nats = new MemoryNats(realClock);
+  const nats = new MemoryNats(clock);
   let changes = 0;
   listen(nats, STRANGER, () => Promise.reject(new GraftError("NOT_LEADER", "")));
   listen(nats, statusOf("n1"), () => {
     changes += 1;
     return later("{}")();
   });
-  const operator = new Operator(new OperatorChannel(nats.connect(), "graft"), 3_000);
+  const operator = new Operator(new OperatorChannel(nats.connect(), "graft", undefined, clock), 3_000);
   onTestFinished(() => operator.close());
   await operator.evict({ namespace: "default", leaseId: "lease" });
   expect(changes).toBe(1);
 });
 
 test("the operator gets the answer of the current member, not that of a faster, replaced node with the same id", async () => {
-  const nats = new MemoryNats(realClock);
+  const nats = new MemoryNats(clock);
   listen(nats, STRANGER, async () => "stranger");
   const member = listen(nats, statusOf("n1"), later("member"));
-  const channel = new OperatorChannel(nats.connect(), "graft");
+  const channel = new OperatorChannel(nats.connect(), "graft", undefined, clock);
   const answer = await channel.request("manage", addresseeOf(member), EMPTY, PATIENCE_MS);
   expect(Buffer.from(answer).toString()).toBe("member");
 });
@@ -58,7 +64,7 @@ test.each([
   ["no incarnation", "{}"],
   ["its incarnation", '{"incarnation":"00"}'],
 ])("a node answers a request that names %s with a plain reply", async (_, request) => {
-  const nats = new MemoryNats(realClock);
+  const nats = new MemoryNats(clock);
   listen(nats, statusOf("n1"), async () => "{}");
   const link = nats.connect();
   const answer = new Promise((resolve) => link.subscribe("graft-operator.graft.a", resolve, expect.fail));
@@ -69,32 +75,33 @@ test.each([
 test.each(["plain", "@plain"])(
   "the operator accepts a reply with or without the previous release's mark: %s",
   async (text) => {
-    const nats = new MemoryNats(realClock);
+    const nats = new MemoryNats(clock);
     const link = nats.connect();
     link.subscribe("graft.graft.operator.manage.n1", ({ reply }) => link.publish(reply, Buffer.from(text)));
-    const channel = new OperatorChannel(nats.connect(), "graft");
+    const channel = new OperatorChannel(nats.connect(), "graft", undefined, clock);
     const answer = await channel.request("manage", addresseeOf(statusOf("n1")), EMPTY, PATIENCE_MS);
     expect(Buffer.from(answer).toString()).toBe("plain");
   },
 );
 
 test("after the leader is replaced by a new node with the same id, an operator's next change succeeds without a retry", async () => {
-  useFakeHostTime({ toFake: ["setTimeout", "clearTimeout", "performance"] });
-  const nats = new MemoryNats(realClock);
+  const nats = new MemoryNats(clock);
   const link = nats.connect();
   listen(nats, statusOf("n1"), async () => "{}", link);
-  // Time stands still during the calls, so an attempt that gets no answer would never end.
   const operator = new Operator(
-    new OperatorChannel(nats.connect(), "graft", statusOf("n1").report.clusterId),
+    new OperatorChannel(nats.connect(), "graft", statusOf("n1").report.clusterId, clock),
     PATIENCE_MS,
   );
   onTestFinished(() => operator.close());
   await operator.evict({ namespace: "default", leaseId: "first" });
   await link.close();
   // A replacement takes at least a second, because the leader first waits for the silent member.
-  await vi.advanceTimersByTimeAsync(1_000);
+  await pauseOn(clock, 1_000);
   const replacement = vi.fn(async () => "{}");
   listen(nats, statusOf("n1", { incarnation: "new" }), replacement);
+  const sentAtMs = clock.now;
   await operator.evict({ namespace: "default", leaseId: "second" });
+  // An attempt that got no answer would have let time pass.
+  expect(clock.now).toBe(sentAtMs);
   expect(replacement).toHaveBeenCalledOnce();
 });

@@ -5,23 +5,24 @@ import { noLog } from "../../../../src/lib/nats/log.ts";
 import { OperatorChannel } from "../../../../src/lib/operations/operator/channel.ts";
 import { listenToOperator, type OperatorHandler } from "../../../../src/lib/operations/operator/listener.ts";
 import { encodeStatus } from "../../../../src/lib/operations/operator/node-status.ts";
-import { requestStatus } from "../../../../src/lib/operations/operator/status.ts";
-import { realClock } from "../../../../src/lib/platform/real-clock.ts";
+import { GRACE_MS, requestStatus } from "../../../../src/lib/operations/operator/status.ts";
 import { MemoryNats } from "../../../support/memory-nats.ts";
+import { runningClock } from "../../client/session/virtual-time.ts";
 import { membersOf, statusOf } from "./statuses.ts";
 
 const PATIENCE_MS = 60_000;
 const EMPTY = new Uint8Array();
 
 function channelTo(ids: readonly string[], verbs: Record<string, OperatorHandler> = {}) {
-  const nats = new MemoryNats(realClock);
+  const clock = runningClock();
+  const nats = new MemoryNats(clock);
   for (const nodeId of ids) {
     const status: OperatorHandler = (_, reply) => reply(encodeStatus(statusOf(nodeId)));
     const self = { id: nodeId, incarnation: "00" };
     listenToOperator({ link: nats.connect(), clusterName: "graft", self, log: noLog }, { status, ...verbs });
   }
   const link = nats.connect();
-  return { link, channel: new OperatorChannel(link, "graft") };
+  return { link, clock, channel: new OperatorChannel(link, "graft", undefined, clock) };
 }
 
 test("an operator's request reaches the node that it names, and each kind of failure comes back with its own error code", async () => {
@@ -58,8 +59,15 @@ test("a node ignores an operator's request whose reply subject is outside the op
 });
 
 test("a status request does not wait for its timeout if all members have answered, or if no node subscribes", async () => {
-  expect((await requestStatus(channelTo(["n1", "n2", "n3"]).channel, PATIENCE_MS)).state).toBe("healthy");
-  expect((await requestStatus(channelTo([]).channel, PATIENCE_MS)).state).toBe("noCluster");
+  for (const [ids, state] of [
+    [["n1", "n2", "n3"], "healthy"],
+    [[], "noCluster"],
+  ] as const) {
+    const { clock, channel } = channelTo(ids);
+    const startedAtMs = clock.now;
+    expect((await requestStatus(channel, PATIENCE_MS)).state).toBe(state);
+    expect(clock.now - startedAtMs).toBe(GRACE_MS);
+  }
 });
 
 test("a status request that loses its own connection fails with NATS_UNREACHABLE, instead of reporting the nodes as down", async () => {
@@ -71,13 +79,12 @@ test("a status request that loses its own connection fails with NATS_UNREACHABLE
 
 test("if a stray node answers first and a second cluster just after it, the status waits for that cluster's other members", async () => {
   const stray = statusOf("n9", { clusterId: "22", role: "leader", term: 9, voters: membersOf("n9") });
-  const { channel } = channelTo([]);
-  // The timers deliver the answers themselves, so a stall cannot change their order with the wait for late answers.
+  const { clock, channel } = channelTo([]);
   channel.send = (_verb, _to, _bytes, { onReply }) => {
     const answer = (status) => onReply({ bytes: encodeStatus(status), isNoResponders: false });
     answer(stray);
-    setTimeout(answer, 1, statusOf("n1"));
-    for (const id of ["n2", "n3"]) setTimeout(answer, 100, statusOf(id));
+    clock.at(clock.now + 1, () => answer(statusOf("n1")));
+    for (const id of ["n2", "n3"]) clock.at(clock.now + 100, () => answer(statusOf(id)));
     return () => undefined;
   };
   const { otherClusters } = await requestStatus(channel, PATIENCE_MS);
