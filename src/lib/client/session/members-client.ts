@@ -7,8 +7,8 @@
  * to refuse the subject and the inbox before a change is sent, and a later refusal leaves the outcome open.
  *
  * The leaders of all clusters of one name receive each request. So a change names the cluster that the client has
- * pinned (`cluster-choice.ts`). It is sent only after that cluster's leader has listed the members, because with another
- * leader listening, NATS no longer says that the right one is absent.
+ * pinned (`cluster-choice.ts`). It is sent only after that cluster's leader has listed the members, because with
+ * another leader listening, NATS no longer says that the right one is absent.
  */
 
 import { clientClosed, type ErrorCode, GraftError, invalidOption, NO_LEADER_CAUSES } from "../../errors.ts";
