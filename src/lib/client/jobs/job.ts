@@ -18,9 +18,6 @@ import { errorText, WARNINGS } from "../monitor/log-text.ts";
 import { checkedOptions, checkedSignal, checkFunction } from "../values/arguments.ts";
 import { checkedText } from "../values/kv-arguments.ts";
 
-/** The value of every job's claim. In the previous release, `pause` reports a holder without it as ignoring pauses. */
-const CLAIM_VALUE = new TextEncoder().encode("2");
-
 export const JOB_NAME_BYTES_MAX = 200;
 const RETRY_PAUSE: Backoff = { firstMs: 1000, maxMs: 30_000 };
 /**
@@ -216,7 +213,7 @@ export class JobRun<Given> extends JobTask {
    * aborts, or if `ifAvailable` is set and the claim is taken.
    */
   acquire(name: string, signal: AbortSignal, ifAvailable = false): Promise<ClientClaim | null> {
-    const request = { kind: LockKind.ELECTION, name, value: CLAIM_VALUE, ifAvailable };
+    const request = { kind: LockKind.ELECTION, name, ifAvailable };
     const acquired = this.persist(() => acquire(this.deps.context, request, signal), signal);
     return unlessAborted(acquired, signal);
   }

@@ -312,15 +312,6 @@ for (const outcome of ["running", "failed"])
   );
 
 test(
-  "the claim of a run has a value, without which pause() of release 0.15.0 would report its runner as ignoring the pause",
-  onOneNode(async (sim) => {
-    const { ticks } = replica(sim, EVERY_2_S, hang);
-    await sim.until(() => ticks.length > 0);
-    expect((await sim.client().election(KEY).observe().next()).value).toMatchObject({ value: "2" });
-  }),
-);
-
-test(
   "a trigger that is aborted while it waits for its run rejects with UNCERTAIN and the reason as its cause, and still runs",
   onOneNode(async (sim) => {
     const stop = new AbortController();

@@ -38,23 +38,8 @@ function deployment(sim: Simulation) {
     return replica;
   }
 
-  /** Writes and holds what a lone replica of release 0.15.0 does. */
-  async function startOld(count: number) {
-    const client = sim.client();
-    const shards = [...Array(count).keys()];
-    const offer = (list: number[]) => client.kv.put(`${PREFIX}replicas/f0`, JSON.stringify(list), { ephemeral: true });
-    const hold = (shard: number) => {
-      const release = new AbortController();
-      void client.election(PREFIX + shard).run(({ signal }) => aborted(signal), { signal: release.signal });
-      return () => release.abort();
-    };
-    await offer(shards);
-    await client.kv.put(`${PREFIX}list`, JSON.stringify(shards));
-    return { client, offer, hold, withdraw: () => client.kv.delete(`${PREFIX}replicas/f0`) };
-  }
-
   const waiting = async () => (await sim.client().shards("users", 1).status()).waiting;
-  return { start, startOld, waiting, overlaps };
+  return { start, waiting, overlaps };
 }
 
 const deploying = (body: (sim: Simulation, tools: ReturnType<typeof deployment>) => Promise<void>) =>
@@ -216,37 +201,15 @@ test(
   }),
 );
 
-for (const order of ["before", "after"])
-  test(
-    `a replica gives way to one of release 0.15.0 with another count that has started ${order} it, until that one's claims have ended`,
-    deploying(async (sim, { start, startOld, waiting }) => {
-      const early = order === "after" ? start(4) : null;
-      await sim.sleep(2000);
-      const old = await startOld(8);
-      const release = old.hold(7);
-      const young = early ?? start(4);
-      await sim.sleep(2000);
-      expect([young.owned.size, await waiting()]).toMatchObject([0, [{ count: 4, waitsFor: 8 }]]);
-      await old.withdraw();
-      await sim.sleep(2000);
-      expect(young.owned.size).toBe(0);
-      release();
-      await sim.until(() => young.owned.size === 4, 1500);
-    }),
-  );
-
 test(
-  "a replica shares with one of release 0.15.0 that has the same count, also when that one leaves its last shard to others",
-  deploying(async (sim, { start, startOld }) => {
-    const old = await startOld(4);
-    old.hold(0);
-    await old.client.kv.put(`${PREFIX}plan`, JSON.stringify({ f0: [0, 1] }));
-    await sim.sleep(100);
+  "a group that was stored without a count in force takes the count of its first replica",
+  deploying(async (sim, { start }) => {
+    const { kv } = sim.client();
+    await kv.put(`${PREFIX}list`, "[0,1,2,3,4,5,6,7]");
+    await kv.put(`${PREFIX}plan`, '{"f0":[0,1,2,3,4,5,6,7]}');
     const young = start(4);
-    await sim.until(() => young.owned.size === 2, 1500);
-    await old.offer([0, 1, 2]);
-    await sim.sleep(2000);
-    expect([young.owned, young.starts, young.client.logged]).toEqual([new Set([2, 3]), 2, []]);
+    await sim.until(() => young.owned.size === 4, 500);
+    expect(young.client.logged).toEqual([]);
   }),
 );
 

@@ -23,7 +23,6 @@ import type { JobTask } from "../job.ts";
 import {
   type CountedReplica,
   countInId,
-  countOfLists,
   type Epoch,
   isOfferKey,
   parseEpoch,
@@ -51,10 +50,6 @@ export class CountGate {
   #waitsFor: number | null = null;
   #polls = 0;
   #pollTimer: Timer | undefined;
-  /** The offers of the replicas of 0.15.0 that have been seen to have this replica's count, by their ids. */
-  #agreeing = new Set<string>();
-  /** The epoch in which replicas of 0.15.0 have offered another count. Only a new epoch waits for their claims. */
-  #mixed: { readonly revision: number | undefined; readonly count: number } | null = null;
 
   constructor(job: JobTask, prefix: string, id: string, count: number) {
     this.#job = job;
@@ -80,17 +75,15 @@ export class CountGate {
   async advance(keys: Keys): Promise<void> {
     const entry = keys.get(this.#epochKey);
     const epoch = parseEpoch(entry?.string());
-    const otherCount = this.#otherUngatedCount(keys, entry) ?? this.#otherCountInForce(keys, epoch);
+    const otherCount = this.#otherCountInForce(keys, epoch);
     if (otherCount !== null) {
       this.#entered = null;
       return await this.#publish(keys, otherCount);
     }
-    const mixedCount = this.#mixed !== null && this.#mixed.revision === entry?.revision ? this.#mixed.count : null;
-    if (entry === undefined || epoch?.count !== this.#count || mixedCount !== null) {
-      const replaces = mixedCount ?? epoch?.count ?? this.#countBeforeEpochs(keys);
+    if (entry === undefined || epoch?.count !== this.#count) {
       // Publish first, so that a replica which sees the new epoch also sees that it is in use.
       await this.#publish(keys, this.#waitsFor);
-      return await this.#beginEpoch(entry, { count: this.#count, replaces });
+      return await this.#beginEpoch(entry, { count: this.#count, replaces: epoch?.count ?? null });
     }
     const mayOverlap = !this.#hasEntered(entry) && epoch.replaces !== this.#count;
     // Names such as "7" have the claims of numbered shards. They do not hold up the first count of a group.
@@ -120,37 +113,9 @@ export class CountGate {
     return replicas.some((entry) => parseReplica(entry.string())?.count === epoch.count) ? epoch.count : null;
   }
 
-  /**
-   * Returns the count of the replicas of 0.15.0 if it is not this replica's. They know nothing of epochs, so this
-   * replica gives way to them, and only their offers show their count. An offer is shorter while its replica leaves a
-   * failing shard to others, so a replica that has once shown the same count is not doubted again.
-   */
-  #otherUngatedCount(keys: Keys, epochEntry: StoredEntry | undefined): number | null {
-    const offers = this.#ungatedOffers(keys);
-    const ids = offers.map(({ key }) => key.slice(key.lastIndexOf("/")));
-    const count = countOfLists(offers.map((offer) => offer.string()));
-    if (count === this.#count) {
-      this.#agreeing = new Set(ids);
-      this.#mixed = null;
-    }
-    if (count === null || ids.every((id) => this.#agreeing.has(id))) return null;
-    this.#mixed = { revision: epochEntry?.revision, count };
-    return count;
-  }
-
-  #ungatedOffers(keys: Keys): StoredEntry[] {
-    return [...keys.values()].filter(({ key }) => isOfferKey(this.#prefix, key) && countInId(key) === null);
-  }
-
   #offeredNames(keys: Keys): string[] {
-    const lists = new Set(this.#ungatedOffers(keys).map((offer) => offer.string()));
-    return [...lists].filter((list) => countOfLists([list]) === null).flatMap(parseShardList);
-  }
-
-  /** Returns the count of a group that has no epoch, or null if no record shows it. */
-  #countBeforeEpochs(keys: Keys): number | null {
-    const offered = countOfLists(this.#ungatedOffers(keys).map((offer) => offer.string()));
-    return offered ?? countOfLists([keys.get(`${this.#prefix}list`)?.string() ?? "[]"]);
+    const offers = [...keys.values()].filter(({ key }) => isOfferKey(this.#prefix, key) && countInId(key) === null);
+    return [...new Set(offers.map((offer) => offer.string()))].flatMap(parseShardList);
   }
 
   /** Does nothing if another replica has begun an epoch since `current`. The mirror then shows that one. */

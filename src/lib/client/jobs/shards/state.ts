@@ -9,7 +9,7 @@
  *   count            the count in force, if the shards are given as a count (`count-gate.ts`)
  *   counts/ID        ephemeral: the count of a replica, and the count that it waits for
  *
- * The ID of a replica with a count ends in `-of-COUNT`, except in release 0.15.0 and earlier.
+ * The ID of a replica with a count ends in `-of-COUNT`.
  */
 import { jsonOrUndefined } from "../../../platform/json.ts";
 import { arrayOrEmpty, escapedName, isTime, JOBS_PREFIX } from "../records.ts";
@@ -80,12 +80,6 @@ export type CountedReplica = Omit<WaitingReplica, "waitsFor"> & { readonly waits
 export function countOf(list: readonly unknown[]): number | null {
   const last = list.at(-1);
   return typeof last === "number" ? last + 1 : null;
-}
-
-/** Returns the highest count among stored lists, or null if none of them has numbered shards. */
-export function countOfLists(texts: readonly string[]): number | null {
-  const counts = [...new Set(texts)].flatMap((text) => countOf(arrayOrEmpty(jsonOrUndefined(text))) ?? []);
-  return counts.length === 0 ? null : Math.max(...counts);
 }
 
 export const replicaIdOf = (randomId: string, count: number | null): string =>
