@@ -4,6 +4,10 @@ export class Latch {
   #promise: Promise<void> | null = null;
   #resolve: (() => void) | null = null;
 
+  get isOpen(): boolean {
+    return this.#isOpen;
+  }
+
   get opened(): Promise<void> {
     this.#promise ??= this.#isOpen ? Promise.resolve() : new Promise((resolve) => (this.#resolve = resolve));
     return this.#promise;

@@ -13,6 +13,8 @@ export interface RunningJob {
   readonly frame: FrameName;
   /** True for a tick or a `once`. A client stops its other work only after these have returned. */
   readonly isLeftToFinish?: boolean;
+  /** Opens when work that is left to finish has used up its time for that. */
+  readonly overdue?: { readonly opened: Promise<void> };
   /** Resolves when the work has returned, or has itself begun to await a close. */
   readonly yielded: Promise<void>;
   readonly onYield: () => void;
@@ -37,14 +39,13 @@ export async function closedForCaller(closed: Promise<void>, running: () => read
 
 /** A caller that is left to finish waits only for its own kind, because the other jobs go on until it has returned. */
 async function untilOthersYield(callers: readonly RunningJob[], running: () => readonly RunningJob[]): Promise<void> {
-  await allYielded(running().filter(isLeftToFinish));
+  const finishing = running().filter(isLeftToFinish);
+  await Promise.all(finishing.map(({ yielded, overdue }) => Promise.race([yielded, overdue?.opened])));
   // Further jobs may have begun meanwhile.
-  if (!callers.some(isLeftToFinish)) await allYielded(running());
+  if (!callers.some(isLeftToFinish)) await Promise.all(running().map(({ yielded }) => yielded));
 }
 
 const isLeftToFinish = (job: RunningJob): boolean => job.isLeftToFinish === true;
-
-const allYielded = (jobs: readonly RunningJob[]): Promise<unknown> => Promise.all(jobs.map(({ yielded }) => yielded));
 
 /**
  * The reason with which the signal of work aborts when the work has thrown, so that the parts which it has left running

@@ -16,7 +16,10 @@ export interface OnceOptions {
   readonly keepMs?: number;
   /** Ends the waiting. It has no effect once the work runs. */
   readonly signal?: AbortSignal | undefined;
-  /** How long a shutdown waits for the work to return, in ms from 0 to 3,600,000. The default is 10,000. */
+  /**
+   * How long a shutdown waits for the work to finish, and then for it to stop, in ms from 0 to 3,600,000. The default
+   * is 10,000.
+   */
   readonly drainMs?: number;
 }
 

@@ -47,7 +47,7 @@ export interface JobOptions<Given> {
   readonly signal?: AbortSignal | undefined;
   /**
    * How long a shutdown, a time limit or the move of a shard waits for the work to return, in ms from 0 to
-   * 3,600,000. The default is 10,000.
+   * 3,600,000. The default is 10,000. At a shutdown, a tick has this long to finish, and then as long to stop.
    */
   readonly drainMs?: number;
   /**

@@ -29,7 +29,7 @@ export interface SharedReadDeps {
   readonly store: StoreAccess;
   readonly clock: Clock;
   readonly randomId: () => string;
-  readonly closing: AbortSignal;
+  readonly closed: AbortSignal;
   /** Is called before a held request is sent, when further watches can be added at no cost. */
   readonly beforeHold: (read: SharedRead) => void;
   /** Is called at the limit `watchers`. Resolves to true if another attempt may succeed. */
@@ -117,11 +117,11 @@ export class SharedRead implements WatchTotals {
 
   /** Gives up all subscriptions, and frees their places on the leader, which would otherwise count them twice. */
   handOver(): WatchSubscription[] {
-    const { store, closing } = this.#deps;
+    const { store, closed } = this.#deps;
     const subscriptions = [...this.#subscriptions];
     for (const subscription of subscriptions) this.remove(subscription);
     // If the cancellation fails, the places are free after `HOLD_MS`.
-    if (this.#mayBeHeld) this.#cancelled = store.query(cancellationOf(this.#id), { signal: closing }).catch(() => null);
+    if (this.#mayBeHeld) this.#cancelled = store.query(cancellationOf(this.#id), { signal: closed }).catch(() => null);
     this.#mayBeHeld = false;
     return subscriptions;
   }

@@ -17,7 +17,7 @@ const SMALL_REQUEST_BYTES = 1024;
 /** A read is also sent again once this share of its places is unused, because other watches may need them. */
 const UNUSED_SHARE_MAX = 0.05;
 
-type Deps = Pick<SharedReadDeps, "store" | "clock" | "randomId" | "closing">;
+type Deps = Pick<SharedReadDeps, "store" | "clock" | "randomId" | "closed">;
 
 export class SharedReads {
   readonly #deps: SharedReadDeps;

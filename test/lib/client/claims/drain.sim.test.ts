@@ -15,12 +15,14 @@ const CALLS: [string, Call][] = [
   ["an election", (client, work, options) => client.election("job").run(work, options)],
 ];
 
-describe.each(CALLS)("close() during 15 s of work under %s", (_, call) => {
+describe.each(CALLS)("close() during 15 s of work under %s", (kind, call) => {
+  // A once has its drainMs to finish, and as long again to stop.
+  const isOnce = kind === "a once";
   test.each([
-    { own: {}, ofClose: {}, waitsS: 10 },
+    { own: {}, ofClose: {}, waitsS: isOnce ? 15 : 10 },
     { own: { drainMs: 30_000 }, ofClose: {}, waitsS: 15 },
     { own: {}, ofClose: { drainMs: 30_000 }, waitsS: 15 },
-    { own: { drainMs: 30_000 }, ofClose: { drainMs: 2000 }, waitsS: 2 },
+    { own: { drainMs: 30_000 }, ofClose: { drainMs: 2000 }, waitsS: isOnce ? 4 : 2 },
   ])("waits $waitsS s, given the options $own for the work and $ofClose for close()", ({ own, ofClose, waitsS }) =>
     simulated(async (sim) => {
       const client = sim.client({ ttlMs: 60_000 });

@@ -9,11 +9,15 @@ const YEARLY = { cron: "0 3 1 7 *" };
 const DRAIN_MS = 5000;
 /** The time that the requests around a wait may take. */
 const SLACK_MS = 200;
+/** How long `slowToStop` takes to obey its signal. */
+const STOPS_MS = 4000;
+const INTERRUPTED = expect.objectContaining({ message: "a run was interrupted, and its tick will run again" });
 
 type Work = (grant: Grant) => unknown;
 
 const ignore = (): void => {};
 const untilStopped: Work = ({ signal }) => aborted(signal);
+const slowToStop = (sim: Simulation, { signal }: Grant) => aborted(signal).then(() => sim.sleep(STOPS_MS));
 
 async function untilKey(client: Client): Promise<boolean> {
   for await (const batch of client.kv.watch({ key: "ready" }))
@@ -142,11 +146,65 @@ describe.each(["tick", "once"])("close() during a %s", (kind) => {
   );
 
   test(
-    "does not wait a second time for work that ignores its signal",
+    "gives up work that ignores its signal after twice its drainMs",
     onOneNode(async (sim) => {
       const client = recordingClient(sim);
       await begin(sim, client, kind, hang);
-      await expectToTake(sim, client.close(), DRAIN_MS);
+      await expectToTake(sim, client.close(), 2 * DRAIN_MS);
+    }),
+  );
+
+  test(
+    "with drainMs: 0 does not wait for it, nor for a once that has begun since an earlier call",
+    onOneNode(async (sim) => {
+      const client = recordingClient(sim);
+      await begin(sim, client, kind, hang);
+      void client.close();
+      await begin(sim, client, "once", hang, {}, "late");
+      await expectToTake(sim, client.close({ drainMs: 0 }), 0);
+    }),
+  );
+
+  test(
+    "that outlasts its drainMs keeps its claim until it has stopped, so that no other replica runs it meanwhile",
+    onOneNode(async (sim) => {
+      const client = recordingClient(sim);
+      const events: string[] = [];
+      const next = () => void events.push("the next begins");
+      await begin(sim, client, kind, (grant) => slowToStop(sim, grant).then(() => events.push("it has stopped")));
+      void (kind === "once" ? sim.client().once("job", next) : sim.client().schedule("job", YEARLY).run(next));
+      await expectToTake(sim, client.close(), DRAIN_MS + STOPS_MS);
+      await sim.until(() => events.length === 2);
+      expect([events, client.logged]).toEqual([
+        ["it has stopped", "the next begins"],
+        kind === "once" ? [] : [INTERRUPTED],
+      ]);
+    }),
+  );
+
+  test(
+    "that outlasts its drainMs lets a once that awaits close() go on, and a lock's callback when it has stopped",
+    onOneNode(async (sim) => {
+      const client = recordingClient(sim);
+      await begin(sim, client, kind, (grant) => slowToStop(sim, grant));
+      const closeSoon = async (): Promise<void> => {
+        await sim.sleep(50);
+        await client.close();
+      };
+      await Promise.all([
+        expectToTake(sim, client.once("caller", closeSoon), DRAIN_MS),
+        expectToTake(sim, client.locks.request("caller", closeSoon), DRAIN_MS + STOPS_MS),
+      ]);
+    }),
+  );
+
+  test(
+    "takes three times drainMs if a once that begins meanwhile hangs too",
+    onOneNode(async (sim) => {
+      const client = recordingClient(sim);
+      await begin(sim, client, kind, hang);
+      void sim.sleep(1000).then(() => client.once("late", hang, { drainMs: DRAIN_MS }));
+      await expectToTake(sim, client.close(), 3 * DRAIN_MS);
     }),
   );
 
@@ -204,6 +262,59 @@ describe.each(["tick", "once"])("close() during a %s", (kind) => {
       await expectToTake(sim, client.close(), 0);
       expect(await job.isComplete()).toBe(false);
     }),
+  );
+});
+
+describe("a tick that the signal of its run stops", () => {
+  const stopped = async (sim: Simulation, work: Work) => {
+    const client = recordingClient(sim);
+    const stop = new AbortController();
+    const job = await begin(sim, client, "tick", work, { signal: stop.signal });
+    stop.abort("stop");
+    return { client, ...job };
+  };
+
+  test(
+    "is complete if it returns within drainMs",
+    onOneNode(async (sim) => {
+      const { rejection, isComplete } = await stopped(sim, () => sim.sleep(4100));
+      await expectToTake(sim, rejection, 4000);
+      expect(await isComplete()).toBe(true);
+    }),
+  );
+
+  test(
+    "is interrupted after drainMs, and keeps its claim while it stops",
+    onOneNode(async (sim) => {
+      let seen: unknown[] = [];
+      const { rejection, lastRun } = await stopped(sim, async (grant) => {
+        await slowToStop(sim, grant);
+        seen = [grant.signal.reason, grant.lost.aborted];
+      });
+      await expectToTake(sim, rejection, DRAIN_MS + STOPS_MS);
+      expect(seen).toEqual(["stop", false]);
+      await sim.sleep(SLACK_MS);
+      expect(await lastRun()).toMatchObject({ interrupted: true });
+    }),
+  );
+
+  test(
+    "is given up after twice drainMs",
+    onOneNode(async (sim) => {
+      await expectToTake(sim, (await stopped(sim, hang)).rejection, 2 * DRAIN_MS);
+    }),
+  );
+
+  test.each<[string, (client: Client) => unknown]>([
+    ["a cancellation", (client) => client.schedule("job").cancel()],
+    ["the second phase of close", (client) => client.interruptWork()],
+  ])("has a whole drainMs to stop if %s aborts it sooner", (_, abort) =>
+    onOneNode(async (sim) => {
+      const { client, rejection } = await stopped(sim, hang);
+      await sim.sleep(3000);
+      await abort(client);
+      await expectToTake(sim, rejection, DRAIN_MS);
+    })(),
   );
 });
 
@@ -270,14 +381,26 @@ describe("while a once finishes at a close", () => {
   );
 
   test(
-    "a once that begins has until drainMs after the close, and is not complete if it returns later",
+    "a once that begins has all of its drainMs, although the close is older",
+    onOneNode(async (sim) => {
+      const client = sim.client();
+      const { closed } = await finishing(sim, client);
+      await sim.sleep(3900);
+      const late = client.once("late", () => sim.sleep(4900), { drainMs: DRAIN_MS });
+      await expectToTake(sim, closed, 4900);
+      expect(await late).toEqual({ ran: true });
+    }),
+  );
+
+  test(
+    "a once that begins has until drainMs after the earlier work, and is not complete if it returns later",
     onOneNode(async (sim) => {
       const client = sim.client();
       const { closed } = await finishing(sim, client);
       await sim.sleep(3000);
       const work = () => untilKey(client).then(() => sim.sleep(500));
       const late = client.once("late", work, { drainMs: 6000 }).catch(({ code }) => code);
-      await expectToTake(sim, closed, 3500);
+      await expectToTake(sim, closed, 7500);
       expect([await late, await sim.client().once("late", ignore)]).toEqual(["CLIENT_CLOSED", { ran: true }]);
     }),
   );
@@ -438,7 +561,7 @@ describe("while a once finishes at a close", () => {
       const inner = () => new Promise((resolve) => void client.once("inner", ignore).catch(() => resolve("refused")));
       const shared = sim.sleep(5000).then(inner);
       const late = client.once("late", () => shared).catch(({ code }) => code);
-      await expectToTake(sim, closed, 10_000);
+      await expectToTake(sim, closed, 14_000);
       expect([await late, await sim.client().once("late", ignore)]).toEqual(["CLIENT_CLOSED", { ran: true }]);
     }),
   );

@@ -41,14 +41,14 @@ for (const maxStarts of [undefined, 1])
   );
 
 test(
-  "close waits 10 s by default for a tick and for a shard whose work hangs",
+  "by default close waits 20 s for a tick whose work hangs, and 10 s for such a shard",
   onOneNode(async (sim) => {
     const clients = [sim.client(), sim.client()];
     void clients[0].schedule("job", EVERY_2_S).run(hang);
     void clients[1].shards("group", 1).run(hang);
     await untilSecond(sim, 3);
     const seconds = clients.map((client) => client.close().then(() => Math.round(sim.now / 1000)));
-    expect(await Promise.all(seconds)).toEqual([13, 13]);
+    expect(await Promise.all(seconds)).toEqual([23, 13]);
   }),
 );
 

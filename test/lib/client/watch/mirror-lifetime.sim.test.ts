@@ -1,5 +1,6 @@
 /** What ends a mirror, and what it recovers from. */
 import { expect, test, vi } from "vitest";
+import { z } from "zod";
 import { SimulatedLink } from "../../../../src/lab/simulator/environment/link.ts";
 import type { Grant } from "../../../../src/lib/client/claims/work.ts";
 import type { Mirror } from "../../../../src/lib/client/watch/mirror.ts";
@@ -60,34 +61,36 @@ type Work = (grant: Grant) => Promise<void>;
 test.each<[string, (client: Client, work: Work, signal: AbortSignal) => Promise<unknown>]>([
   ["an election", (client, work, signal) => client.election("e").run(work, { signal })],
   ["a shard", (client, work, signal) => client.shards("s", 1).run(work, { signal })],
-])("a mirror that has the signal of %s ends when that signal aborts, and reading it then throws", (_, run) =>
-  simulated(async (sim) => {
-    const client = sim.client();
-    const stop = new AbortController();
-    const busy = deferred();
-    const listener = vi.fn(() => busy.promise);
-    const opened: { mirror: Mirror<unknown>; signal: AbortSignal }[] = [];
-    const work: Work = async ({ kv, signal }) => {
-      opened.push({ mirror: (await kv.mirror({ prefix: "orders/", signal })).on("change", listener), signal });
-      await aborted(signal);
-    };
-    const running = run(client, work, stop.signal);
-    await sim.until(() => opened.length > 0);
-    const { mirror, signal } = present(opened[0]);
-    for (const key of ["orders/handled", "orders/waiting"]) {
-      await client.kv.put(key, "");
-      await sim.until(() => mirror.has(key));
-    }
-    stop.abort();
-    await running;
-    busy.resolve();
-    await client.kv.put("orders/later", "");
-    await sim.sleep(5000);
-    expect([listener.mock.calls.length, client.stats().watches]).toEqual([1, 0]);
-    const reads = [() => mirror.get(""), () => mirror.has(""), () => mirror.size, () => mirror.invalid];
-    const walks = [() => [...mirror], () => mirror.keys(), () => mirror.values(), () => mirror.forEach(() => {})];
-    for (const read of [...reads, ...walks]) expect(read).toThrow(signal.reason);
-  }, "cluster of 1")(),
+])(
+  "a mirror that has the signal of %s calls no listener once that signal aborts, and throws when it is read after the work",
+  (_, run) =>
+    simulated(async (sim) => {
+      const client = sim.client();
+      const stop = new AbortController();
+      const busy = deferred();
+      const listener = vi.fn(() => busy.promise);
+      const opened: { mirror: Mirror<unknown>; signal: AbortSignal }[] = [];
+      const work: Work = async ({ kv, signal }) => {
+        opened.push({ mirror: (await kv.mirror({ prefix: "orders/", signal })).on("change", listener), signal });
+        await aborted(signal);
+      };
+      const running = run(client, work, stop.signal);
+      await sim.until(() => opened.length > 0);
+      const { mirror, signal } = present(opened[0]);
+      for (const key of ["orders/handled", "orders/waiting"]) {
+        await client.kv.put(key, "");
+        await sim.until(() => mirror.has(key));
+      }
+      stop.abort();
+      await running;
+      busy.resolve();
+      await client.kv.put("orders/later", "");
+      await sim.sleep(5000);
+      expect([listener.mock.calls.length, client.stats().watches]).toEqual([1, 0]);
+      const reads = [() => mirror.get(""), () => mirror.has(""), () => mirror.size, () => mirror.invalid];
+      const walks = [() => [...mirror], () => mirror.keys(), () => mirror.values(), () => mirror.forEach(() => {})];
+      for (const read of [...reads, ...walks]) expect(read).toThrow(signal.reason);
+    }, "cluster of 1")(),
 );
 
 test.each<[string, (client: Client, work: Work) => Promise<unknown>]>([
@@ -125,32 +128,64 @@ test(
   }, "cluster of 1"),
 );
 
-test(
-  "a leader can read a mirror that has its lost signal while it drains",
+test.each<[string, "signal" | "lost", (client: Client, work: Work) => Promise<unknown>]>([
+  ["an election", "signal", (client, work) => client.election("e").run(work)],
+  ["an election", "lost", (client, work) => client.election("e").run(work)],
+  ["a shard", "signal", (client, work) => client.shards("s", 1).run(work)],
+  ["a lock", "signal", (client, work) => client.locks.request("l", work)],
+  ["a once", "signal", (client, work) => client.once("o", work).catch(() => {})],
+])("while close stops the work of %s, a mirror that has its %s stays current", (_, part, run) =>
   simulated(async (sim) => {
     const client = sim.client();
-    await client.kv.put("target", "archive");
+    const listener = vi.fn();
     const seen: unknown[] = [];
-    void client.election("e").run(async ({ kv, signal, lost }) => {
-      const config = await kv.mirror({ signal: lost });
-      seen.push("leads");
-      await aborted(signal);
-      seen.push(config.get("target")?.string());
+    const running = run(client, async (grant) => {
+      const options = { key: "fee", signal: grant[part] };
+      const plain = (await client.kv.mirror(options)).on("change", listener);
+      const json = await client.kv.json("", z.number()).mirror(options);
+      seen.push("begins");
+      await aborted(grant.signal);
+      await sim.client().kv.put("fee", "2");
+      await sim.sleep(100);
+      seen.push(plain.get("fee")?.string(), json.get("fee")?.value);
     });
     await sim.until(() => seen.length > 0);
-    await client.close();
-    expect(seen).toEqual(["leads", "archive"]);
+    await Promise.all([client.close(), running]);
+    expect(seen).toEqual(["begins", "2", 2]);
+    expect([listener.mock.calls.length, client.stats().watches]).toEqual([part === "lost" ? 1 : 0, 0]);
+  }, "cluster of 1")(),
+);
+
+test(
+  "a mirror stays current for work that has outlasted its drain, and ends when that work returns",
+  simulated(async (sim) => {
+    const client = sim.client();
+    const stop = new AbortController();
+    const finished = deferred();
+    const mirrors: Mirror<unknown>[] = [];
+    const work: Work = async ({ signal }) => {
+      mirrors.push(await client.kv.mirror({ signal }));
+      stop.abort("stop");
+      await finished.promise;
+    };
+    await client.election("e").run(work, { signal: stop.signal, drainMs: 100 });
+    await client.kv.put("a", "1");
+    await sim.until(() => mirrors[0]?.has("a"), 100);
+    finished.resolve();
+    await sim.until(() => client.stats().watches === 0, 100);
+    expect(() => mirrors[0]?.size).toThrow("stop");
   }, "cluster of 1"),
 );
 
 test(
-  "the loss of a lock ends a mirror that has its lost signal, but no mirror that was closed before or has no signal",
+  "the loss of a lock stops the listeners of a mirror that has its lost signal, and the end of the work ends only that mirror",
   simulated(async (sim) => {
     const client = sim.client();
     const holder = hold(client, "lock");
     await sim.until(() => holder.grant);
     const { kv, signal, lost } = present(holder.grant);
-    const ended = await kv.mirror({ signal: lost });
+    const listener = vi.fn();
+    const ended = (await kv.mirror({ signal: lost })).on("change", listener);
     const closed = await kv.mirror({ signal });
     const plain = await kv.mirror();
     closed.close();
@@ -158,8 +193,10 @@ test(
     await aborted(lost);
     heal();
     await sim.client().kv.put("a", "1");
-    await sim.until(() => plain.has("a"));
+    await sim.until(() => plain.has("a") && ended.has("a"));
+    holder.release();
+    await holder.outcome;
     expect(() => ended.size).toThrow(lost.reason);
-    expect(closed.size).toBe(0);
+    expect([listener.mock.calls.length, closed.size, plain.size]).toEqual([0, 0, 1]);
   }, "cluster of 1"),
 );

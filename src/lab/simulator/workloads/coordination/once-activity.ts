@@ -1,7 +1,7 @@
 /**
  * The activity that calls `once`. It also checks two promises for which the events of clients are not enough:
  * a waiter that keeps its lease does not repeat the work that it waited for, and `close` does not cut the
- * work off before `drainMs`.
+ * work off before its `drainMs` to finish and its `drainMs` to stop.
  */
 import type { Grant } from "../../../../lib/client/claims/work.ts";
 import { type CreateActivity, GIVEN_UP } from "../../../workload/activity.ts";
@@ -29,9 +29,11 @@ export const runOnce: CreateActivity<SimulatedActivityDeps> = (deps) => {
       const run = async (grant: Grant): Promise<void> => {
         if (earlierClaims !== null) checkWaiter(deps, grant, earlierClaims);
         mayHaveStrayClaim = false;
+        // Work that begins late in a close is sure only of its time to stop.
+        const promisedMs = process.isClosing ? drainMs : 2 * drainMs;
         process.onClosed = (tookMs) => {
-          if (tookMs < drainMs - 1)
-            report("once", `close cut ${claim} off after ${Math.round(tookMs)} ms, within its drainMs of ${drainMs}`);
+          if (tookMs < promisedMs - 1)
+            report("once", `close cut ${claim} off after ${Math.round(tookMs)} ms, within its ${promisedMs} ms`);
         };
         await work(deps, claim, grant, { longChance: 0.4, lastStepMs: () => (process.isClosing ? LAST_STEP_MS : 0) });
         process.onClosed = () => undefined;

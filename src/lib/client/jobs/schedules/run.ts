@@ -187,9 +187,8 @@ export class TickRun {
   #halt(ending: Ending, reason: unknown): void {
     if (!this.#mayBeAtWork) return;
     this.#ending ??= ending;
-    this.#work?.signal.abort(() => reason);
-    const { draining, drainMs } = this.#job;
-    if (!draining.aborted && !this.#hasThrown) this.#work?.limitDrain(drainMs);
+    if (this.#hasThrown) this.#work?.signal.abort(() => reason);
+    else this.#work?.askToStop(reason);
   }
 
   #warnAfter(runningMs: number): void {
