@@ -1,18 +1,45 @@
 /**
- * Recognizes work that has only described its task. An Observable or a generator does nothing until somebody consumes
- * it, so a tick or a `once` that returns one must not be recorded as complete.
+ * Calls the work of a tick or a `once`, which may only describe its task. An Observable or a generator may do nothing
+ * until somebody consumes it, so returning one does not make the work complete.
  */
 import { invalidOption } from "../../errors.ts";
+import { abortable } from "../../platform/signals.ts";
 import { propertyOf } from "../../thrown-value.ts";
+import type { Grant } from "./work.ts";
 
-const FROM_OBSERVABLE = "a function that returns a promise of its task, such as lastValueFrom(observable)";
+interface Observable {
+  /** The web's own Observable takes the signal, and those of libraries return a subscription. */
+  subscribe(
+    observer: { next(): void; error(error: unknown): void; complete(): void },
+    options: { readonly signal: AbortSignal },
+  ): { unsubscribe(): void } | undefined;
+}
+
 const FROM_GENERATOR = "a function that returns a promise of its task, such as an async function that loops over it";
 
-/** @throws GraftError INVALID_OPTION if `result` is an Observable or a generator */
-export function checkNotLazy(result: unknown): void {
+/**
+ * Resolves when the work has returned, and the Observable that it may have returned has completed.
+ * @throws what the work throws or its Observable emits as an error; the reason of the work's signal if that aborts
+ * before the Observable completes; GraftError INVALID_OPTION if the work returns a generator
+ */
+export async function performTask<Given extends Grant>(work: (grant: Given) => unknown, grant: Given): Promise<void> {
+  const result = await work(grant);
   if (typeof result !== "object" || result === null) return;
-  if (isObservable(result)) throw invalidOption("work", "a function that returns an Observable", FROM_OBSERVABLE);
+  if (isObservable(result)) return await untilComplete(result, grant.signal);
   if (isGenerator(result)) throw invalidOption("work", "a function that returns a generator", FROM_GENERATOR);
+}
+
+async function untilComplete(observable: Observable, signal: AbortSignal): Promise<void> {
+  signal.throwIfAborted();
+  let subscription: ReturnType<Observable["subscribe"]>;
+  const completed = new Promise<void>((complete, error) => {
+    subscription = observable.subscribe({ next: () => {}, error, complete }, { signal });
+  });
+  try {
+    await abortable(completed, signal);
+  } finally {
+    if (signal.aborted) subscription?.unsubscribe();
+  }
 }
 
 /** Unlike `util.types.isGeneratorObject`, the tag also marks the generators that Babel has compiled. */
@@ -22,7 +49,7 @@ const isGenerator = (value: object): boolean => ["Generator", "AsyncGenerator"].
  * Libraries mark an Observable with `Symbol.observable`, or with "@@observable" while that symbol is not defined. The
  * web's own Observable has a tag. `subscribe` alone proves nothing, because the clients of message brokers have it too.
  */
-function isObservable(value: object): boolean {
+function isObservable(value: object): value is Observable {
   const marks = ["@@observable", propertyOf(Symbol, "observable") as symbol | undefined];
   const isMarked = marks.some((mark) => mark !== undefined && mark in value) || hasTag(value, "Observable");
   return isMarked && "subscribe" in value;

@@ -7,7 +7,7 @@ import type { ClientContext } from "../context.ts";
 import { checkedClaimName, checkedOptions, checkedSignal, checkedWhole, checkFunction } from "../values/arguments.ts";
 import { acquire } from "./claim.ts";
 import type { FinishingPhase } from "./finishing-phase.ts";
-import { checkNotLazy } from "./lazy-result.ts";
+import { performTask } from "./lazy-result.ts";
 import { checkedDrainMs, type GrantedWork, type WorkRunner } from "./work.ts";
 
 /** The options of `Graft.once`. */
@@ -53,8 +53,7 @@ export async function once(
     throw closing.reason;
   }
   const complete = (): Promise<void> => claim.complete(keepMs);
-  const perform: GrantedWork<void> = async (grant) =>
-    checkNotLazy(await finishingPhase.perform(claim, () => work(grant)));
+  const perform: GrantedWork<void> = (grant) => finishingPhase.perform(claim, () => performTask(work, grant));
   const running = runner.start(claim, perform, { stop: closing, drainMs, interruptedBy: closing, complete });
   if (finishingPhase.isWindingDown) finishingPhase.include(running);
   let thrown: ErrorOptions | undefined;

@@ -17,7 +17,7 @@ import { abortable, unlessAborted } from "../../../platform/signals.ts";
 import type { Timer } from "../../../raft/ports/clock.ts";
 import { isInstanceOf } from "../../../thrown-value.ts";
 import type { ClientClaim } from "../../claims/claim.ts";
-import { checkNotLazy } from "../../claims/lazy-result.ts";
+import { performTask } from "../../claims/lazy-result.ts";
 import { type Grant, type RunningWork, withSignal } from "../../claims/work.ts";
 import { errorText } from "../../monitor/log-text.ts";
 import { CANCELLED, type Ending, jitterOf, OUTAGE, SHUT_DOWN } from "./core.ts";
@@ -107,12 +107,10 @@ export class TickRun {
     const dueAt = new Date(this.#values.dueAt); // A copy, because the work may change it.
     const tick = Object.assign(grant, this.#values, { name: settings.name, triggered, dueAt });
     this.#tick = tick;
-    // The async wrapper turns a synchronous throw into a rejection, so the `catch` below runs only after `#work` is
-    // set.
-    const call = async (): Promise<void> => checkNotLazy(await work(tick));
     let abortIfThrown = (): void => {};
     try {
-      await call();
+      // This turns a synchronous throw into a rejection, so the `catch` below runs only after `#work` is set.
+      await performTask(work, tick);
       const mayKnowOfLoss = this.#claim.lost.aborted && this.#work?.mayKnowOfLoss !== false;
       const mayBeIncomplete = mayKnowOfLoss || this.#work?.isInterrupted;
       this.#ending ??= mayBeIncomplete ? this.#interruption() : { type: "succeeded", error: null };
