@@ -13,6 +13,7 @@ import type { Locks } from "../claims/locks.ts";
 import { checkedDrainMs, type Grant, type WorkRunner } from "../claims/work.ts";
 import type { Kv } from "../kv/kv.ts";
 import type { BatcherDeps } from "../kv/write-batcher.ts";
+import { mayPass } from "../lease/release-retries.ts";
 import { ClientLog } from "../monitor/client-log.ts";
 import { errorText, WARNINGS } from "../monitor/log-text.ts";
 import { checkedOptions, checkedSignal, checkFunction } from "../values/arguments.ts";
@@ -119,11 +120,14 @@ export class JobTask {
 
   /**
    * Deletes keys, even after the task has stopped. Resolves after the first try. If that fails, more tries follow in
-   * the background.
+   * the background until the client is closed, also after a refusal by NATS. The lease may outlive the refusal, and
+   * would keep the keys.
    */
   async cleanUp(...keys: string[]): Promise<void> {
+    const { store, closed } = this.deps.context;
     const remove = (): Promise<unknown> => this.deps.kv.transact({ write: keys.map((key) => ({ delete: key })) });
-    await remove().catch(() => void this.persist(remove, this.deps.context.closed).catch(() => undefined));
+    const repeat = (): Promise<unknown> => store.persist(() => this.persist(remove, closed), closed, mayPass);
+    await remove().catch(() => void repeat().catch(() => undefined));
   }
 
   /**

@@ -53,7 +53,7 @@ export class ReplicaRoster {
       await store.persist(() => kv.put(alive, clientName, { ephemeral: true }), stop);
       await store.persist(() => kv.put(young, "", { ttlMs: REMEMBERED_MS }), stop);
       await abortablePause(clock, HEALTHY_MS, stop);
-      await store.persist(() => kv.delete(young), stop);
+      if (!stop.aborted) await this.task.cleanUp(young);
     };
     // Errors are ignored. If a full store refuses the marks, the job goes on without them.
     mark().catch(() => undefined);

@@ -28,4 +28,5 @@ export class ReleaseRetries {
   }
 }
 
-const mayPass = (error: unknown): boolean => isTemporary(error) || hasCode(error, "NATS_REFUSED");
+/** Whether a clean-up that has failed with `error` is worth repeating. */
+export const mayPass = (error: unknown): boolean => isTemporary(error) || hasCode(error, "NATS_REFUSED");

@@ -1,35 +1,27 @@
 /** What ends a mirror, and what it recovers from. */
 import { expect, test, vi } from "vitest";
 import { z } from "zod";
-import { SimulatedLink } from "../../../../src/lab/simulator/environment/link.ts";
 import type { Grant } from "../../../../src/lib/client/claims/work.ts";
 import type { Mirror } from "../../../../src/lib/client/watch/mirror.ts";
+import { refusedClient } from "../refused-client.ts";
 import { aborted, type Client, deferred, hold, present, simulated } from "../simulated.ts";
 
 test(
   "a mirror reports each refusal of NATS once, and then follows the store again without loading it anew",
   simulated(async (sim) => {
     const { kv } = sim.client();
-    const watch = vi.spyOn(SimulatedLink.prototype, "watch");
-    const reader = sim.client();
-    const watchers = watch.mock.calls.flat();
-    watch.mockRestore();
-    const refuse = (subject: string): boolean => {
-      const { clock } = reader.host;
-      for (const watcher of watchers) clock.at(clock.nowMs() + 1, () => watcher.onPublicationRefused?.(subject, "no"));
-      return true;
-    };
+    const reader = refusedClient(sim);
     await kv.put("large", new Uint8Array(100_000));
     const mirror = await reader.kv.mirror();
     const codes: string[] = [];
     mirror.on("error", ({ code }) => codes.push(code));
     for (const value of ["first", "second"]) {
-      const publish = vi.spyOn(reader.link, "publish").mockImplementation(refuse);
+      const permit = reader.refuse();
       await sim.sleep(5000);
       await kv.put("mode", value);
       await sim.sleep(30_000);
       expect(mirror.get("mode")?.string()).not.toBe(value);
-      publish.mockRestore();
+      permit();
       await sim.until(() => mirror.get("mode")?.string() === value, 6000);
       await sim.sleep(2000);
     }

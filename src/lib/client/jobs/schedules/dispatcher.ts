@@ -5,8 +5,8 @@
 
 import { abortablePause, onAbort } from "../../../platform/signals.ts";
 import { nextTurn } from "../../../raft/ports/clock.ts";
-import { isTemporary } from "../../calls/store-access.ts";
 import { WriteBatcher } from "../../kv/write-batcher.ts";
+import { mayPass } from "../../lease/release-retries.ts";
 import { limitsOf } from "../../limits.ts";
 import { type JobDeps, JobTask } from "../job.ts";
 import type { ScheduleSettings } from "./core.ts";
@@ -99,7 +99,7 @@ export class Dispatcher extends JobTask {
 
   publishNames(): void {
     if (this.#mustPublish)
-      this.peers.publish([...this.#schedules.keys()]).catch((error) => (this.#mustPublish ||= isTemporary(error)));
+      this.peers.publish([...this.#schedules.keys()]).catch((error) => (this.#mustPublish ||= mayPass(error)));
     this.#mustPublish = false;
   }
 
