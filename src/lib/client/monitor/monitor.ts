@@ -63,7 +63,7 @@ export interface MonitorDeps {
   readonly logger?: Logger | undefined;
   /** Receives the warning of a TTL that is too short, if there is no logger. */
   readonly onShortTtl?: ((message: string) => void) | undefined;
-  /** Receives the first sign of a wrong cluster or cluster name, if no call, listener or logger would show it. */
+  /** Receives the signs of a wrong cluster or cluster name, if no call, listener or logger would show them. */
   readonly onUnnoticed?: ((cause: GraftError) => void) | undefined;
   /** Lets the simulator follow each claim that is granted. The result is called when the claim ends. */
   readonly onClaim?: ((request: ClaimRequest, isValid: () => boolean) => (isLost: boolean) => void) | undefined;
@@ -94,6 +94,9 @@ const WITHOUT_LEADER: readonly ErrorCode[] = ["NO_LEADER", "WRONG_CLUSTER", "AMB
 /** The codes of a call whose time ran out. Such an error names the cluster. */
 const TIMEOUTS: readonly ErrorCode[] = [...WITHOUT_LEADER, "TIMED_OUT", "UNCERTAIN"];
 
+/** WRONG_CLUSTER usually lasts until somebody acts, so it is reported this often while requests fail with it. */
+const REMINDER_MS = 60_000;
+
 const SINGLE_REPLIES =
   "NATS carries only one reply to this account, so the client asks for each grant and change; for pushes and batches, set response_type: Stream on all service exports of the cluster";
 
@@ -108,18 +111,24 @@ export class ClientMonitor {
   /** Reports the problems of all listeners of the client and of its mirrors. */
   readonly listenerOwner: ListenerOwner;
   readonly listeners: ListenersOf<GraftEvents>;
+  /** These are called when the client finds that only another cluster answers. */
+  readonly onWrongCluster = new Set<(cause: GraftError) => void>();
   readonly simulator: Pick<MonitorDeps, "onClaim" | "onDroppedError" | "onHandledError" | "isHalted">;
   readonly #activity: SessionActivity;
+  readonly #clock: Clock;
   readonly #log: ClientLog | null;
   readonly #failures: Partial<Record<ErrorCode, number>> = {};
   readonly #onShortTtl: MonitorDeps["onShortTtl"];
-  #onUnnoticed: MonitorDeps["onUnnoticed"];
+  readonly #onUnnoticed: MonitorDeps["onUnnoticed"];
   #current: GraftEvents["state"];
   #hasWarnedOfListener = false;
+  #hasWarnedOfLeader = false;
+  #nextReminderMs = Number.NEGATIVE_INFINITY;
 
   constructor({ cluster, clock, activity, logger, onUnnoticed, onShortTtl, ...simulator }: MonitorDeps) {
     this.simulator = simulator;
     this.#activity = activity;
+    this.#clock = clock;
     this.timing = activity.timing;
     this.#onShortTtl = onShortTtl;
     this.#log = logger === undefined ? null : new ClientLog(logger, cluster, clock);
@@ -207,10 +216,24 @@ export class ClientMonitor {
     const { problem, hasEverAnswered } = this.reachability;
     if (this.state === "closed") return;
     if (problem?.code !== this.#current.cause?.code) this.#enter(stateFor(problem));
-    if (problem === null || !WITHOUT_LEADER.includes(problem.code) || !this.hasEndlessCall) return;
-    if (problem.code === "NO_LEADER" && hasEverAnswered) return;
-    if (this.listeners.state.count === 0) this.#onUnnoticed?.(problem);
-    this.#onUnnoticed = undefined;
+    if (problem === null || !WITHOUT_LEADER.includes(problem.code)) return;
+    if (problem.code === "WRONG_CLUSTER") return this.#remindOfWrongCluster(problem);
+    if (this.#hasWarnedOfLeader || (problem.code === "NO_LEADER" && hasEverAnswered)) return;
+    this.#hasWarnedOfLeader = this.hasEndlessCall;
+    this.#warnIfUnnoticed(problem);
+  }
+
+  #remindOfWrongCluster(cause: GraftError): void {
+    const nowMs = this.#clock.nowMs();
+    if (nowMs < this.#nextReminderMs) return;
+    this.#nextReminderMs = nowMs + REMINDER_MS;
+    const message = "only another cluster of the same name answers, so the client's jobs and watches wait";
+    this.#log?.write("error", { code: cause.code, reason: cause.message }, message);
+    this.#warnIfUnnoticed(cause);
+  }
+
+  #warnIfUnnoticed(cause: GraftError): void {
+    if (this.hasEndlessCall && this.listeners.state.count === 0) this.#onUnnoticed?.(cause);
   }
 
   #enter(next: GraftEvents["state"]): void {
@@ -219,6 +242,7 @@ export class ClientMonitor {
     this.#current = next;
     this.#log?.write(level, cause === null ? { state } : { state, code: cause.code, reason: cause.message }, message);
     this.listeners.state.emit(next);
+    if (cause?.code === "WRONG_CLUSTER") for (const report of this.onWrongCluster) report(cause);
   }
 }
 

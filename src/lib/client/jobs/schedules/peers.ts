@@ -31,7 +31,7 @@ export class SchedulePeers extends ReplicaRoster {
     const filters = await deps.kv.mirror({ prefix: PEERS_PREFIX, signal: stop });
     this.#filters = filters;
     filters.on("change", (changes) => changes.some(({ entry }) => entry === undefined) && onDeparture());
-    // The error can be ignored here. Its cause also ends the dispatcher's watch of the controls, which reports it.
+    // The error can be ignored here. The client reports its cause, or that ends the dispatcher's watch of the controls.
     filters.on("error", () => {});
     onAbort(stop, () => filters.close());
     onAbort(stop, () => this.task.cleanUp(this.#key));
