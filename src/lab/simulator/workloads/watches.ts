@@ -81,7 +81,10 @@ export class WatchesWorkload extends Loops implements Workload {
     const { environment, rng } = this.deps;
     this.#shown.set(name, 0);
     await environment.sleep(rng.scaled(1, 4000));
-    for (const mirror = await kv.mirror({ key: COUNTER }); ; await environment.sleep(MIRROR_CHECK_MS)) {
+    const mirror = await kv.mirror({ key: COUNTER });
+    // Beside a stray cluster it may emit WRONG_CLUSTER, which would otherwise become a process warning.
+    mirror.on("error", ({ code }) => environment.trace.write(`${name}: its mirror reports ${code}`));
+    for (; ; await environment.sleep(MIRROR_CHECK_MS)) {
       const shown = counterIn(mirror.get(COUNTER));
       const { ageMs } = mirror;
       const due = this.#writes.findLast(({ atMs }) => atMs < environment.loop.nowMs - ageMs)?.value ?? 0;
