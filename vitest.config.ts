@@ -90,33 +90,35 @@ const live = {
   globalSetup,
 };
 
-/** The projects run one after another, in this order. */
-const projectsOf = (mode: string): TestProjectInlineConfiguration["test"][] => [
-  {
-    ...sharedProcess,
-    name: "quick-unit",
-    globalSetup: unlessMutant("test/support/generate-first.ts"),
-    include: ["test/**/*.test.ts"],
-    exclude: [SIMULATION, LIVE, RELEASE],
-    testTimeout: mode === "soak" ? 1_200_000 : 120_000,
-  },
-  { ...simulation, ...sharedProcess, name: "quick-simulation", include: QUICK_SIMULATION },
-  { ...simulation, name: "quick-simulation-own-process", include: QUICK_OWN_PROCESS },
+/** The projects of a group share one pool of workers. The groups run one after another, in this order. */
+const groupsOf = (mode: string): TestProjectInlineConfiguration["test"][][] => [
+  [
+    {
+      ...sharedProcess,
+      name: "quick-unit",
+      globalSetup: unlessMutant("test/support/generate-first.ts"),
+      include: ["test/**/*.test.ts"],
+      exclude: [SIMULATION, LIVE, RELEASE],
+      testTimeout: mode === "soak" ? 1_200_000 : 120_000,
+    },
+    { ...simulation, ...sharedProcess, name: "quick-simulation", include: QUICK_SIMULATION },
+    { ...simulation, name: "quick-simulation-own-process", include: QUICK_OWN_PROCESS },
+    {
+      ...simulation,
+      ...sharedProcess,
+      name: "simulation",
+      include: [SIMULATION],
+      exclude: [...QUICK_SIMULATION, ...OWN_PROCESS],
+    },
+    { ...simulation, name: "simulation-own-process", include: OWN_PROCESS, exclude: QUICK_OWN_PROCESS },
+  ],
   // These tests wait about as long as they compute, and their timeouts are long enough for a busy host.
-  { ...live, name: "quick-live", include: QUICK_LIVE, maxWorkers: 2 * availableParallelism() },
-  {
-    ...simulation,
-    ...sharedProcess,
-    name: "simulation",
-    include: [SIMULATION],
-    exclude: [...QUICK_SIMULATION, ...OWN_PROCESS],
-  },
-  { ...simulation, name: "simulation-own-process", include: OWN_PROCESS, exclude: QUICK_OWN_PROCESS },
-  { ...live, name: "live", include: [LIVE], exclude: [...QUICK_LIVE, ALONE] },
+  [{ ...live, name: "quick-live", include: QUICK_LIVE, maxWorkers: 2 * availableParallelism() }],
+  [{ ...live, name: "live", include: [LIVE], exclude: [...QUICK_LIVE, ALONE] }],
   // The scenarios of the gate mostly wait, so many of them can run at a time.
-  { ...live, name: "live-alone", include: [ALONE], maxWorkers: 1, maxConcurrency: 7 },
+  [{ ...live, name: "live-alone", include: [ALONE], maxWorkers: 1, maxConcurrency: 7 }],
   // Each scenario has up to seven threads, and a starved one cannot keep the default timing.
-  { ...live, name: "release", include: [RELEASE], maxWorkers: 1, maxConcurrency: 3 },
+  [{ ...live, name: "release", include: [RELEASE], maxWorkers: 1, maxConcurrency: 3 }],
 ];
 
 export default defineConfig(({ mode }) => ({
@@ -144,10 +146,8 @@ export default defineConfig(({ mode }) => ({
     // The generated code is large plain JavaScript, which Node loads faster by itself.
     server: { deps: { external: [/wire\/generated\/[\w-]+\.js$/] } },
     // Each project loads this file again, with the mode that it is given.
-    projects: projectsOf(mode).map((test, at) => ({
-      extends: true,
-      mode,
-      test: { ...test, sequence: { groupOrder: at + 1 } },
-    })),
+    projects: groupsOf(mode).flatMap((group, at) =>
+      group.map((test) => ({ extends: true, mode, test: { ...test, sequence: { groupOrder: at + 1 } } })),
+    ),
   },
 }));

@@ -36,6 +36,7 @@ test("each Vitest project is run by exactly one command of .ci/run or npm test",
 });
 
 test("the GitHub workflow has a job for each stage that .ci/run runs before a merge", () => {
-  const [, stages] = /^gate=\((.*)\)$/m.exec(read(".ci/run"));
-  expect(read(".github/workflows/ci.yml")).toContain(`'${JSON.stringify(stages.split(" "))}'`);
+  const stages = [...read(".ci/run").matchAll(/^stage_(\w+)\(\)/gm)].map(([, name]) => name);
+  const [, jobs] = /\|\| '(\[.*\])'/.exec(read(".github/workflows/ci.yml"));
+  expect([...JSON.parse(jobs), "install", "release", "mutants"].sort()).toEqual(stages.sort());
 });
