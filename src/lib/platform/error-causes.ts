@@ -31,8 +31,8 @@ export function causesOf(thrown: unknown): WrappedValue[] {
 function readCause(error: { readonly cause?: unknown }): unknown {
   const { cause } = error;
   if (typeof cause !== "function") return cause;
-  // `new Error(message, { cause: retry })` stores a function that is no method, and that must not run.
-  if (Object.getOwnPropertyDescriptor(error, "cause")?.enumerable === false) return undefined;
+  // A method belongs to the class. A function in a field, as after `error.cause = retry`, must not run.
+  if (Object.hasOwn(error, "cause")) return undefined;
   const wrapped: unknown = Reflect.apply(cause, error, []);
   // A rejection that nobody handles would end the process.
   if (wrapped instanceof Promise) wrapped.catch(() => undefined);

@@ -4,19 +4,22 @@ import { assertionIn, isInterruption } from "../../../../src/lab/simulator/appli
 
 const named = (name: string, fields: object = {}): Error => Object.assign(new Error("failed"), { name, ...fields });
 
+const vError = (cause: Error): Error =>
+  Object.setPrototypeOf(new Error("failed"), named("VError", { cause: () => cause }));
+
 const abort = named("AbortError");
 const mistake = new TypeError("x is not a function");
 
 test.each([
   ["an error whose cause is an abort", new Error("failed", { cause: abort })],
-  ["a VError that wraps an abort", named("VError", { cause: () => abort })],
+  ["a VError that wraps an abort", vError(abort)],
   ["an AggregateError of aborts", new AggregateError([abort, abort])],
   ["a SuppressedError of two aborts", named("SuppressedError", { suppressed: abort, error: abort })],
 ])("%s counts as an interruption", (_, error) => expect(isInterruption(error)).toBe(true));
 
 test.each([
   ["an error without a cause", new Error("failed")],
-  ["a VError that wraps a mistake", named("VError", { cause: () => mistake })],
+  ["a VError that wraps a mistake", vError(mistake)],
   ["an AggregateError of an abort and a mistake", new AggregateError([abort, mistake], "failed", { cause: abort })],
   ["an AggregateError of an abort and undefined", new AggregateError([abort, undefined])],
   ["a mistake that suppresses an abort", named("SuppressedError", { suppressed: abort, error: mistake })],
@@ -25,6 +28,6 @@ test.each([
 
 test("a failed assertion is found inside a VError and a SuppressedError", () => {
   const assertion = named("AssertionError");
-  const suppressed = named("VError", { cause: () => assertion });
+  const suppressed = vError(assertion);
   expect(assertionIn(named("SuppressedError", { suppressed, error: abort }))).toBe(assertion);
 });

@@ -112,11 +112,6 @@ const diskFull = new Error("disk full");
 test.each([
   ["a VError", wrapping(diskFull), "failed: disk full"],
   ["a VError in a VError", wrapping(wrapping(diskFull)), "failed: failed: disk full"],
-  [
-    "an error that was given a method `cause`",
-    Object.assign(new Error("failed"), { cause: () => diskFull }),
-    "failed: disk full",
-  ],
   ["a SuppressedError", suppressing(diskFull), "failed: disk full: not closed"],
   ["a VError in a SuppressedError", suppressing(wrapping(diskFull)), "failed: failed: not closed: disk full"],
 ])("the logged copy, the text and the process warning of %s show the error that it wraps", (_, err, reason) => {
@@ -147,13 +142,14 @@ test.each<[string, () => unknown]>([
     },
   ],
 ])("an error whose method `cause` %s is logged without a cause", (_, cause) => {
-  const line = pinoLine(Object.assign(new Error("failed"), { cause }));
+  const line = pinoLine(Object.setPrototypeOf(new Error("failed"), Object.assign(new Error(), { cause })));
   expect(line).toMatchObject({ err: { message: "failed" }, reason: "failed" });
 });
 
-test("logging an error does not call a function that was passed as its option `cause`", () => {
+test("logging an error does not call a function that is stored in its field `cause`", () => {
   const retry = vi.fn();
   expect(pinoLine(new Error("failed", { cause: retry })).reason).toBe("failed");
+  expect(pinoLine(Object.assign(new Error("failed"), { cause: retry })).reason).toBe("failed");
   expect(retry).not.toHaveBeenCalled();
 });
 
