@@ -187,6 +187,47 @@ describe("when a schema strips fields from a stored value, update()", () => {
       compute: (items) => items,
     },
     {
+      what: "refuses items that the schema sorts and numbers anew",
+      stored: [3, 1, 2].map((n, rank) => ({ n, rank, _: n })),
+      schema: z
+        .array(z.object({ n: z.number(), rank: z.number() }))
+        .transform((items) => items.toSorted((a, b) => a.n - b.n).map((item, rank) => ({ ...item, rank }))),
+      compute: (items) => items,
+    },
+    {
+      what: "refuses items that the schema sorts by a field that it renames",
+      stored: [3, 1, 2].map((old) => ({ old, _: old })),
+      schema: schemaOf((items) => items.map(({ old }: Doc) => ({ n: old })).sort((a: Doc, b: Doc) => a.n - b.n)),
+      compute: (items) => items.map(({ n, ...rest }: Doc) => ({ ...rest, old: n })),
+    },
+    ...[2, 3, 4].map((length) => ({
+      what: `refuses ${length} items that the schema reverses`,
+      stored: Array.from({ length }, (_, n) => ({ n, _: n })),
+      schema: schemaOf((value) => strip(value).reverse()),
+      compute: (items: Doc) => items,
+    })),
+    {
+      what: "refuses the items of a list that the schema sorts inside a list that it only converts",
+      stored: [{ parts: [B, A] }, { parts: [A, B] }],
+      schema: schemaOf((value) =>
+        strip(value).map(({ parts }: Doc) => ({ parts: parts.sort((a: Doc, b: Doc) => a.n - b.n) })),
+      ),
+      compute: (items) => items,
+    },
+    {
+      what: "keeps the fields of converted items that have no id, beside a sorted list and a random default",
+      stored: { users: ["Ann", "Bob", "ann"].map((name) => ({ name, _: name })), top: [{ n: 2 }, { n: 1 }] },
+      schema: z.object({
+        users: z.array(z.object({ name: z.string().toLowerCase(), draw: z.number().default(() => ++draws) })),
+        top: z.array(z.object({ n: z.number() })).transform((items) => items.toSorted((a, b) => a.n - b.n)),
+      }),
+      compute: ({ users, top }) => ({ users: users.map((user: Doc) => ({ ...user, draw: 0 })), top }),
+      written: {
+        users: ["Ann", "Bob", "ann"].map((name) => ({ name: name.toLowerCase(), draw: 0, _: name })),
+        top: [{ n: 1 }, { n: 2 }],
+      },
+    },
+    {
       what: "keeps the fields of items whose texts the schema trims",
       stored: [
         { ...TEA, name: "tea " },

@@ -30,7 +30,7 @@ const stripped = (text: string): unknown => JSON.parse(text, (name, part) => (na
 /** Returns what `update` stores, or null if it refuses. */
 async function updated(text: string, parse: (text: string) => unknown, change: (doc: Doc) => Doc): Promise<unknown> {
   const output = parse(text);
-  const carryOver = CarryOver.of("key", text, output, async (variant) => parse(variant));
+  const carryOver = await CarryOver.of("key", text, output, async (variant) => parse(variant));
   const next = change((carryOver?.value ?? output) as Doc);
   const plain = JSON.stringify(next);
   try {
