@@ -3,7 +3,8 @@
  * until somebody consumes it, so returning one does not make the work complete.
  */
 import { invalidOption } from "../../errors.ts";
-import { abortable } from "../../platform/signals.ts";
+import { abortable, untilAborted } from "../../platform/signals.ts";
+import { endOfWork } from "../../platform/work-signals.ts";
 import { propertyOf } from "../../thrown-value.ts";
 import type { Grant } from "./work.ts";
 
@@ -37,8 +38,12 @@ async function untilComplete(observable: Observable, signal: AbortSignal): Promi
   });
   try {
     await abortable(completed, signal);
-  } finally {
-    if (signal.aborted) subscription?.unsubscribe();
+  } catch (error) {
+    if (!signal.aborted) throw error;
+    subscription?.unsubscribe();
+    // The task may go on, as that of `defer(async () => ...)` does. Nothing shows its end, so it gets the whole drain.
+    await untilAborted(endOfWork(signal)?.signal ?? signal);
+    throw error;
   }
 }
 

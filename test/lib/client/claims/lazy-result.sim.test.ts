@@ -73,6 +73,23 @@ describe("work that returns an Observable", () => {
   );
 
   test(
+    "a tick that has timed out unsubscribes at once, and is not repeated before its drainMs are over",
+    onOneNode(async (sim) => {
+      const endless = observable();
+      const results = [endless];
+      const options = { drainMs: 4000, onError: ignore };
+      const settings = { ...YEARLY, timeoutMs: 1000, retries: 1, retryDelayMs: 100 };
+      const { schedule, ticks } = replica(sim, settings, () => results.shift(), options);
+      await schedule.trigger();
+      await sim.until(() => ticks.length === 1);
+      await sim.until(() => endless.unsubscribe.mock.calls.length === 1, 1100);
+      await sim.sleep(3800);
+      expect(ticks).toHaveLength(1);
+      await sim.until(() => ticks.length === 2);
+    }),
+  );
+
+  test(
     "a tick that loses its claim unsubscribes, does not reach onError, and runs again",
     onOneNode(async (sim) => {
       const endless = observable();

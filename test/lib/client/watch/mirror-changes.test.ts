@@ -16,14 +16,14 @@ const batchOf = (key: string, n: number | null): MirrorBatch<Entry> => ({
 test("a listener that hangs for over 10,000 events gets the latest change of each key, one call at a time", async () => {
   let nowMs = 0;
   const clock = { nowMs: () => nowMs };
-  const monitor = { listenerOwner: { clock, isClosing: () => false, warn() {} } };
+  const monitor = { listenerOwner: { clock, isClosing: () => false, warn() {} }, onWrongCluster: new Set() };
   const listening = deferred();
   const emitted = deferred();
   const hanging = deferred();
   const mirror = await openMirror<Entry>(
     { clock, monitor, closing: new AbortController().signal } as unknown as ClientContext,
     {},
-    async function* (_, onCurrent) {
+    async function* (_, { onCurrent }) {
       yield* [batchOf("changed", 0), batchOf("deleted", 0)];
       onCurrent(0);
       await listening.promise;

@@ -149,7 +149,7 @@ test.each<[string, "signal" | "lost", (client: Client, work: Work) => Promise<un
 );
 
 test(
-  "a mirror stays current for work that has outlasted its drain, and ends when that work returns",
+  "a mirror ends with the drain of its work, although that work has not returned",
   simulated(async (sim) => {
     const client = sim.client();
     const stop = new AbortController();
@@ -161,16 +161,14 @@ test(
       await finished.promise;
     };
     await client.election("e").run(work, { signal: stop.signal, drainMs: 100 });
-    await client.kv.put("a", "1");
-    await sim.until(() => mirrors[0]?.has("a"), 100);
-    finished.resolve();
-    await sim.until(() => client.stats().watches === 0, 100);
     expect(() => mirrors[0]?.size).toThrow("stop");
+    await sim.until(() => client.stats().watches === 0, 100);
+    finished.resolve();
   }, "cluster of 1"),
 );
 
 test(
-  "the loss of a lock stops the listeners of a mirror that has its lost signal, and the end of the work ends only that mirror",
+  "the loss of a lock ends a mirror that has its lost signal, but no mirror that was closed before or has no signal",
   simulated(async (sim) => {
     const client = sim.client();
     const holder = hold(client, "lock");
@@ -185,9 +183,7 @@ test(
     await aborted(lost);
     heal();
     await sim.client().kv.put("a", "1");
-    await sim.until(() => plain.has("a") && ended.has("a"));
-    holder.release();
-    await holder.outcome;
+    await sim.until(() => plain.has("a"));
     expect(() => ended.size).toThrow(lost.reason);
     expect([listener.mock.calls.length, closed.size, plain.size]).toEqual([0, 0, 1]);
   }, "cluster of 1"),
