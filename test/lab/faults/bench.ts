@@ -1,6 +1,6 @@
 /** The shared setup of the fault tests: a cluster of real workers, a client, and functions that wait for events. */
 
-import { onTestFinished } from "vitest";
+import { afterAll, onTestFinished } from "vitest";
 import { type Cluster, type ClusterOptions, startCluster } from "../../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../../src/lab/cluster/events.ts";
 import { connectKv } from "../../../src/lib/client/session/connect.ts";
@@ -33,7 +33,33 @@ export const nobody = (): never => {
   throw new Error("there is no such node");
 };
 
-export async function faultBench(options: Partial<ClusterOptions> = {}): Promise<Bench> {
+export const faultBench = (options: Partial<ClusterOptions> = {}): Promise<Bench> =>
+  startBench(options, onTestFinished);
+
+/**
+ * Returns a function like `faultBench` for the tests of a file that can share a cluster, because a heal undoes all that
+ * they do. The first call starts the cluster, and its faults are healed after each test.
+ */
+export function sharedBench(): () => Promise<Bench> {
+  const closes: Close[] = [];
+  let starting: Promise<Bench> | undefined;
+  afterAll(async () => {
+    for (const close of closes) await close();
+  });
+  return async () => {
+    starting ??= startBench({}, (close) => closes.unshift(close));
+    const bench = await starting;
+    const { cluster } = bench;
+    onTestFinished(() => cluster.heal());
+    await cluster.waitForSync({ timeoutMs: "1m" });
+    const leader = await settledLeader(cluster);
+    return { ...bench, leader, followers: cluster.nodeIds.filter((id) => id !== leader) };
+  };
+}
+
+type Close = () => Promise<void>;
+
+async function startBench(options: Partial<ClusterOptions>, atEnd: (close: Close) => void): Promise<Bench> {
   const events: ClusterEvent[] = [];
   const logs: string[] = [];
   const checks = new Set<() => void>();
@@ -47,11 +73,11 @@ export async function faultBench(options: Partial<ClusterOptions> = {}): Promise
     },
     ...options,
   });
-  onTestFinished(() => cluster.close());
+  atEnd(() => cluster.close());
   const started = events.find((event) => event.type === "clusterStarted");
   const servers = started?.type === "clusterStarted" ? started.nats.split(",") : nobody();
   const { client, close } = await connectKv({ servers, name: "test", cluster: "graft", callTimeoutMs: 10_000 });
-  onTestFinished(close);
+  atEnd(close);
   const leader = await settledLeader(cluster);
   await client.put("warm", new Uint8Array(1));
   const followers = cluster.nodeIds.filter((id) => id !== leader);

@@ -15,7 +15,9 @@ import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
 import type { NodeReport } from "../../../src/lib/raft/driver/report.ts";
 import { testFolder, workerOptions } from "../../support/live-cluster.ts";
-import { ended, faultBench, nobody } from "./bench.ts";
+import { ended, faultBench, nobody, sharedBench } from "./bench.ts";
+
+const healedBench = sharedBench();
 
 const BROKEN = { code: "FAULT_BREAKS_QUORUM" };
 
@@ -61,13 +63,13 @@ test("a fault that is harmless during a broker outage is refused if it would bre
 });
 
 test("a crash of several nodes that is refused takes none of them down", async () => {
-  const { cluster, followers } = await faultBench();
+  const { cluster, followers } = await healedBench();
   await expect(cluster.inject({ type: "crash", nodes: followers })).rejects.toMatchObject(BROKEN);
   expect(cluster.nodeIds.every((id) => cluster.node(id).running)).toBe(true);
 });
 
 test("a fault with an unknown node or an invalid argument is refused", async () => {
-  const { cluster } = await faultBench();
+  const { cluster } = await healedBench();
   const refused: readonly [Promise<void>, string][] = [
     [cluster.inject({ type: "crash", nodes: ["n9"] }), "UNKNOWN_NODE"],
     [cluster.link("n1", "n9").cut(), "UNKNOWN_NODE"],

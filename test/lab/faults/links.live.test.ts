@@ -3,7 +3,9 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { PAST_STEADY_TIMEOUT_MS, testFolder } from "../../support/live-cluster.ts";
-import { type Bench, becomes, faultBench, leads, nobody, SHORT_TIMEOUTS } from "./bench.ts";
+import { type Bench, becomes, faultBench, leads, nobody, SHORT_TIMEOUTS, sharedBench } from "./bench.ts";
+
+const healedBench = sharedBench();
 
 const LASTING = { forMs: "60s" } as const;
 
@@ -78,7 +80,7 @@ test("a link that drops every message cuts a follower off until it is healed", a
 
 describe.each(["delay", "reorder"] as const)("the link fault %s", (how) => {
   test("makes a write take at least the configured delay, until the link is healed", async () => {
-    const { cluster, leader, putMs } = await faultBench();
+    const { cluster, leader, putMs } = await healedBench();
     await cluster.link(leader, null)[how](LATE_MS, LATE_MS + 20, LASTING);
     expect(await putMs()).toBeGreaterThanOrEqual(LATE_MS - 1);
     await cluster.heal();
@@ -90,7 +92,7 @@ describe.each(["delay", "reorder"] as const)("the link fault %s", (how) => {
 });
 
 test("a duplicating link delivers extra heartbeats until it is healed", async () => {
-  const bench = await faultBench();
+  const bench = await healedBench();
   const { cluster, leader, followers } = bench;
   const [one = nobody()] = followers;
   const heartbeats = async (node: string): Promise<number> => (await cluster.node(node).report()).heartbeats;
@@ -122,14 +124,14 @@ test("a node counts the corrupted frames of a link as unauthenticated, and the c
 });
 
 test("corrupting a link is refused without a cluster key, unless it is forced", async () => {
-  const { cluster, leader, followers } = await faultBench();
+  const { cluster, leader, followers } = await healedBench();
   const [one = nobody()] = followers;
   await expect(cluster.link(leader, one).corrupt(0.5)).rejects.toMatchObject({ code: "INVALID_OPTION" });
   await cluster.link(leader, one).corrupt(0, { force: true });
 });
 
 test("blocking AppendEntries stops replication while heartbeats still arrive", async () => {
-  const { cluster, leader, followers, until, putMs } = await faultBench();
+  const { cluster, leader, followers, until, putMs } = await healedBench();
   const [one = nobody()] = followers;
   const { lastIndex, commitIndex, term } = await cluster.node(leader).report();
   await until(one, (report) => report.commitIndex === commitIndex && report.lastIndex === lastIndex);

@@ -1,7 +1,9 @@
 /** Real workers that are paused, slowed, crashed or disconnected from NATS. */
 import { expect, test } from "vitest";
 import type { ClusterEvent } from "../../../src/lab/cluster/events.ts";
-import { becomes, ended, faultBench, leads, nobody, SHORT_TIMEOUTS } from "./bench.ts";
+import { becomes, ended, faultBench, leads, nobody, SHORT_TIMEOUTS, sharedBench } from "./bench.ts";
+
+const healedBench = sharedBench();
 
 /** A fault must outlast the election that it causes, even if the votes split. */
 const LONGER_THAN_AN_ELECTION = "5s";
@@ -26,7 +28,7 @@ test("a paused leader is replaced, and follows the new leader when the pause end
 });
 
 test("a paused node continues at once on resume or heal", async () => {
-  const { cluster, followers } = await faultBench();
+  const { cluster, followers } = await healedBench();
   const [one = nobody()] = followers;
   for (const resume of [() => cluster.node(one).resume(), () => cluster.heal()]) {
     await cluster.node(one).pause("60s");
@@ -38,8 +40,9 @@ test("a paused node continues at once on resume or heal", async () => {
 });
 
 test("a node with two overlapping pauses stays paused until the longer one ends", async () => {
-  const { cluster, followers, event } = await faultBench();
+  const { cluster, followers, event, events } = await healedBench();
   const [one = nobody()] = followers;
+  const from = events.length;
   // The first pause is long enough for the second to begin during it, even on a slow machine.
   await cluster.node(one).pause(1_500);
   await cluster.node(one).pause("60s");
@@ -47,14 +50,14 @@ test("a node with two overlapping pauses stays paused until the longer one ends"
     .node(one)
     .report()
     .then(() => "answered");
-  await event(ended("pause"));
+  await event(ended("pause"), from);
   await expect(Promise.race([answer, new Promise((resolve) => setImmediate(resolve, "still"))])).resolves.toBe("still");
   await cluster.heal();
   expect(await answer).toBe("answered");
 });
 
 test("a slow event loop makes a node answer late, and healing ends the fault", async () => {
-  const { cluster, followers } = await faultBench();
+  const { cluster, followers } = await healedBench();
   const [one = nobody()] = followers;
   const answerMs = async (): Promise<number> => {
     const fromMs = performance.now();
