@@ -111,7 +111,7 @@ describe("the leader's lease", () => {
   });
 
   test("cannot be requested on a crashed node: lead() rejects with NODE_STOPPED", async () => {
-    const running = await cluster();
+    const running = await cluster({ size: 1 });
     await running.node("n1").crash();
     await expect(running.node("n1").lead(() => undefined)).rejects.toMatchObject({ code: "NODE_STOPPED" });
   });

@@ -104,11 +104,11 @@ describe("a cluster with recording turned on", () => {
 
   test("restarts on folders that hold recordings, and continues the numbering of their files", async () => {
     const dataDir = testFolder();
-    const first = await started({ dataDir, record: true });
+    const first = await started({ size: 1, dataDir, record: true });
     const leader = await settledLeader(first.cluster);
     await first.cluster.node(leader).dumpRecording();
     await first.cluster.close();
-    const second = await started({ dataDir, record: { bytes: 65_536 } });
+    const second = await started({ size: 1, dataDir, record: { bytes: 65_536 } });
     await second.cluster.waitForLeader();
     expect(await second.cluster.node(leader).dumpRecording()).toMatch(/-2\.graft$/);
   });

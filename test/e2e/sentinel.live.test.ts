@@ -9,7 +9,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect } from "nats";
-import { expect, onTestFinished, test } from "vitest";
+import { beforeAll, expect, onTestFinished, test } from "vitest";
 import { thisProcess } from "../../src/cli/framework/this-process.ts";
 import type { SentinelViolation } from "../../src/lab/checkers/sentinel/invariants.ts";
 import { type SentinelWatchOptions, type WatchStats, watchCluster } from "../../src/lab/checkers/sentinel/watch.ts";
@@ -24,6 +24,15 @@ import { runSentinelCommand } from "../cli/commands.ts";
 import { heartbeat } from "../lab/checkers/sentinel/frames.ts";
 import { settledLeader } from "../support/live-cluster.ts";
 import { Running } from "./run-cluster.ts";
+
+/** For the tests that need no cluster to watch. Only a cluster named "other" runs on this server. */
+let sharedServer: string;
+
+beforeAll(async () => {
+  const other = await startCluster({ size: 1, name: "other", logLevel: "silent" });
+  sharedServer = String((await other.access()).nats.servers);
+  return () => other.close();
+});
 
 async function clusterWith(options: ClusterOptions = {}) {
   const cluster = await startCluster({ size: 3, logLevel: "silent", ...options });
@@ -84,10 +93,9 @@ test("the sentinel reads a signed cluster's frames with the right key, and none 
 });
 
 test("the sentinel command reports two leaders in one term, and exits with 1", async () => {
-  const { server } = await clusterWith({ size: 1, name: "other" });
-  const sentinel = new Running(["--sentinel", "--nats", server, "--json", "--duration", "20s"]);
+  const sentinel = new Running(["--sentinel", "--nats", sharedServer, "--json", "--duration", "20s"]);
   await sentinel.line(({ type }) => type === "listening");
-  const nats = await connect({ servers: server });
+  const nats = await connect({ servers: sharedServer });
   onTestFinished(() => nats.close());
   for (const node of ["n1", "n2"]) nats.publish(fromAll("graft", node), createCodec().encode(heartbeat(node, 7)));
   const broken = await sentinel.line(({ type }) => type === "lawBroken");
@@ -152,23 +160,21 @@ test.each([
   ["ENOSPC", "the output cannot be written: no space."],
   ["EPIPE", "the output has no reader any more, so the sentinel has stopped."],
 ])("the sentinel command exits with 1 if its output cannot be written (%s)", async (code, problem) => {
-  const { server } = await clusterWith({ size: 1, name: "other" });
   const full = Object.assign(new Error("no space"), { code });
   const stdout = Object.assign(new EventEmitter(), {
     write: () => process.nextTick(() => stdout.emit("error", full)),
   });
   const sent: string[] = [];
   const stderr = Object.assign(new EventEmitter(), { write: (text: string) => sent.push(text) });
-  const args = ["--sentinel", "--nats", server];
+  const args = ["--sentinel", "--nats", sharedServer];
   expect(await runSentinelCommand({ ...thisProcess, args, env: {}, stdout, stderr })).toBe(1);
   expect(sent).toEqual([`graft-cluster: ${problem}\n`]);
 });
 
 test("neither the sentinel nor a cluster prints the password of a NATS URL", async () => {
-  const { server } = await clusterWith({ size: 1, name: "other" });
-  const nats = server.replace("nats://", "NATS://me:p@ss:s3cret@");
+  const nats = sharedServer.replace("nats://", "NATS://me:p@ss:s3cret@");
   const sentinel = new Running(["--sentinel", "--nats", nats, "--json", "--duration", "20s"]);
-  const shown = server.replace("nats", "NATS");
+  const shown = sharedServer.replace("nats", "NATS");
   expect(await sentinel.line(({ type }) => type === "listening")).toMatchObject({ nats: shown });
   sentinel.child.kill("SIGINT");
   const events: ClusterEvent[] = [];
@@ -177,9 +183,8 @@ test("neither the sentinel nor a cluster prints the password of a NATS URL", asy
 });
 
 test("the sentinel, a passive safety checker, discards a message whose sender does not match its NATS subject", async () => {
-  const { server } = await clusterWith({ size: 1, name: "other" });
-  const { watch, breaches } = await watching(server);
-  const nats = await connect({ servers: server });
+  const { watch, breaches } = await watching(sharedServer);
+  const nats = await connect({ servers: sharedServer });
   onTestFinished(() => nats.close());
   nats.publish(fromAll("graft", "n1"), createCodec().encode(heartbeat("n1", 7)));
   nats.publish(fromAll("graft", "n1"), createCodec().encode(heartbeat("n2", 7)));
@@ -189,9 +194,8 @@ test("the sentinel, a passive safety checker, discards a message whose sender do
 });
 
 test("with protocol graft, the sentinel reports a node that votes for two candidates in one term", async () => {
-  const { server } = await clusterWith({ size: 1, name: "other" });
-  const { watch, breaches } = await watching(server, { protocol: "graft" });
-  const nats = await connect({ servers: server });
+  const { watch, breaches } = await watching(sharedServer, { protocol: "graft" });
+  const nats = await connect({ servers: sharedServer });
   onTestFinished(() => nats.close());
   const send = (candidate: string): void => {
     const vote = { type: "voteResponse", term: 3, candidate, granted: true, voter: "c" } as const;

@@ -91,7 +91,7 @@ test("of concurrent requests to start and stop a node, the last one wins", async
 });
 
 test("starting a running node does not start it a second time", async () => {
-  const sabotage = new Sabotage();
+  const sabotage = new Sabotage({ size: 1 });
   const cluster = await sabotage.cluster;
   await cluster.node("n1").start();
   await cluster.node("n1").restart();
