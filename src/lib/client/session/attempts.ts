@@ -106,10 +106,7 @@ function answerIn({ codec, transport, timing }: AttemptDeps, reply: Reply): Outc
   if (!decoded.ok) return GARBLED;
   timing?.note(decoded.electionTimeoutMaxMs);
   const { response } = decoded;
-  if (response.type === "ok") return response;
-  const isUnknown =
-    response.code === "INVALID_REQUEST" && !response.mayHaveExecuted && response.message.endsWith(UNKNOWN_KIND);
-  return isUnknown ? leaderTooOld(transport.listener) : refusal(response);
+  return response.type === "ok" ? response : refusal(response);
 }
 
 /** Sends a request that is harmless to repeat until it succeeds, fails permanently, or runs out of time. */
@@ -193,15 +190,6 @@ const LEADER_CHANGED = failing("TIMED_OUT", "the leader changed before it answer
 
 /** The command arrived before an earlier one of its session. It is sent again as soon as the earlier ones are done. */
 export const OUT_OF_ORDER = failing("TIMED_OUT", "an earlier command was not done in time", false);
-
-/** The end of the message with which an older node refuses a kind of request that it does not know. */
-const UNKNOWN_KIND = "(unknownBody)";
-
-function leaderTooOld(leader: string | null | undefined): Failure {
-  const nodes = leader ?? "the leader";
-  const reason = `${nodes} runs an older version, which does not know this kind of request`;
-  return { ...failing("FEATURE_NOT_ENABLED", reason, false, true), nodes };
-}
 
 function disconnected({ wasSent, refusal }: Extract<Reply, { kind: "disconnected" }>): Failure {
   const lost = "the connection to NATS was lost";

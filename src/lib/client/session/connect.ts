@@ -213,9 +213,6 @@ export function commandsOver({
       get orderedBytesMax() {
         return requester.orderedBytesMax;
       },
-      get listener() {
-        return requester.listener;
-      },
     },
     codec: createCallerCodec(),
     clock,

@@ -143,11 +143,6 @@ export class Requester {
     return this.#router.isDiscovering ? this.#pending.count - 1 : this.#pending.count;
   }
 
-  /** The node that last announced that it listens, or null. */
-  get listener(): string | null {
-    return this.#router.listener;
-  }
-
   /** Implements `ClientTransport.orderedBytesMax`. */
   get orderedBytesMax(): number | undefined {
     if (!this.#filter.isSubjectShared) return undefined;
@@ -288,7 +283,7 @@ export class Requester {
    * the previous listener, was lost, or is about to be answered.
    */
   #onEvent({ subject, bytes }: LinkFrame): void {
-    if (!this.#filter.isFromOwnCluster(bytes, this.listener) || this.#readAnnouncement(bytes) === null) return;
+    if (!this.#filter.isFromOwnCluster(bytes, this.#router.listener) || this.#readAnnouncement(bytes) === null) return;
     this.#leaderAnnouncements += 1;
     this.#router.announced(eventSender(subject));
     for (const message of this.#sent.all()) this.#sent.settle(message, { kind: "leaderChanged" });

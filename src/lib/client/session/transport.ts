@@ -63,8 +63,6 @@ export interface ClientTransport {
   onLeader(callback: () => void): () => void;
   /** How many such announcements have arrived. */
   readonly leaderAnnouncements: number;
-  /** The node that requests go to, if it is known. */
-  readonly listener?: string | null;
   /**
    * Present while two messages may reach the leader out of order. The commands of one event-loop turn then share one
    * message, as long as they have at most this many bytes together.

@@ -45,7 +45,7 @@ function rig(answer: (line: string, request: ClientRequest) => Reply | null, opt
       new Promise((resolve) => clock.at(clock.nowMs() + timeoutMs, () => resolve({ kind: "timedOut" })))
     );
   };
-  const transport = { propose: send, read: send, onLeader: () => () => {}, leaderAnnouncements: 0, listener: "n2" };
+  const transport = { propose: send, read: send, onLeader: () => () => {}, leaderAnnouncements: 0 };
   const client = new SessionClient({ transport, codec, clock, random: () => 0.5, ...options });
   const pass = async (ms: number) => {
     for (let passed = 0; passed <= ms; passed += 100) {
@@ -117,7 +117,7 @@ test("when the session expires, a command whose attempt went unanswered fails wi
   expect(sent.slice(3)).toEqual(["2/1 from 1", "2/2 from 1"]);
 });
 
-test("a command that the leader does not know fails with a FEATURE_NOT_ENABLED that names the leader, and the others are executed in order", async () => {
+test("a command that the leader does not know fails with INVALID_REQUEST, and the others are executed in order", async () => {
   const executed: number[] = [];
   const { client, store, sent, outcomes } = rig((_, request) => {
     // Answers are immediate, so a client that resends forever would otherwise hang the test.
@@ -130,8 +130,7 @@ test("a command that the leader does not know fails with a FEATURE_NOT_ENABLED t
   });
   const extended = () => client.submit(ownProposalOf(PUT), "extended");
   const calls = [store.execute(PUT), extended(), store.execute(PUT), extended(), store.execute(PUT)];
-  expect(await outcomes(calls, 0)).toEqual(["ok", "FEATURE_NOT_ENABLED", "ok", "FEATURE_NOT_ENABLED", "ok"]);
-  await expect(calls[1]).rejects.toMatchObject({ values: { nodes: "n2" } });
+  expect(await outcomes(calls, 0)).toEqual(["ok", "INVALID_REQUEST", "ok", "INVALID_REQUEST", "ok"]);
   expect(executed).toEqual([1, 3, 5]);
 });
 
