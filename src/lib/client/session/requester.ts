@@ -23,11 +23,10 @@ import { ANY_CLUSTER, type ClusterFilter, PinnedClusterFilter } from "./cluster-
 import { ClusterPin, type ClusterPinOptions } from "./cluster-pin.ts";
 import type { ClusterTiming } from "./cluster-timing.ts";
 import { namespaceImported, newInboxIn } from "./namespace.ts";
-import { type PendingRequest, PendingRequests, type Settle } from "./pending-requests.ts";
+import { PendingRequests, type Settle } from "./pending-requests.ts";
 import { PermissionRefusals } from "./permission-refusals.ts";
 import { type ReplyReaderDeps, readReply } from "./reply-reader.ts";
 import { ReplyRoute } from "./reply-route.ts";
-import { RequestBatch } from "./request-batch.ts";
 import { RequestRouter } from "./request-router.ts";
 import { isRollCallUnanswered } from "./roll-call.ts";
 import { SentMessages, subjectOnWire } from "./sent-messages.ts";
@@ -71,7 +70,6 @@ export interface RequesterOptions {
 export class Requester {
   readonly #link: NatsLink;
   readonly #namespace: string;
-  readonly #readSubject: string;
   readonly #inboxPattern: string;
   readonly #timing: ClusterTiming | undefined;
   readonly #route: ReplyRoute;
@@ -104,7 +102,6 @@ export class Requester {
   }: RequesterOptions) {
     this.#link = link;
     this.#namespace = namespace;
-    this.#readSubject = reads(clusterName, namespace);
     this.#inboxPattern = `${inbox}.*`;
     this.#timing = timing;
     this.#route = route;
@@ -123,7 +120,9 @@ export class Requester {
     });
     this.#batches = new TurnBatches({
       clock,
-      newBatch: (subject) => this.#newBatch(subject),
+      readSubject: reads(clusterName, namespace),
+      payloadBytesMax: () => this.#bytesMax,
+      orderedBytesMax: () => this.orderedBytesMax,
       send: (subject, all) => this.#router.send(subject, all),
     });
     this.#reader = { sent: this.#sent, router: this.#router, filter: this.#filter, route, isAnswer };
@@ -215,11 +214,6 @@ export class Requester {
 
   get #bytesMax(): number {
     return this.#link.payloadBytesMax - this.#filter.addressBytesMax;
-  }
-
-  #newBatch(subject: string): RequestBatch<PendingRequest> {
-    const holdsReads = subject === this.#readSubject;
-    return new RequestBatch(this.#bytesMax, holdsReads, holdsReads ? undefined : this.orderedBytesMax);
   }
 
   #newPin(cluster: string, { clusterId, onMoved }: PinOptions, clock: Clock): ClusterPin {
