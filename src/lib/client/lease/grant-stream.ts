@@ -39,7 +39,27 @@ const newsOf = (token: number, leaseVersion: number): ClaimNews => ({
   leaseVersion,
 });
 
-export class GrantStream {
+const streams = new WeakMap<ClientLease, GrantStream>();
+
+/**
+ * Returns the next news of a claim that waited according to `latest`. It may still wait then. If NATS carries only one
+ * reply to a request, as between some accounts, each claim has a held read of its own instead of the stream.
+ */
+export async function nextClaimNews(
+  { store, clock }: { readonly store: StoreAccess; readonly clock: Clock },
+  lease: ClientLease,
+  claim: number,
+  latest: ClaimNews,
+  signal: AbortSignal,
+): Promise<ClaimNews> {
+  if (!store.receivesPushes())
+    return lease.noted(await store.wait({ awaitClaim: { leaseId: lease.id, claim } }, signal));
+  const stream = streams.get(lease) ?? new GrantStream(lease, store, clock);
+  streams.set(lease, stream);
+  return (await stream.wait(claim, latest.leaseVersion, signal)) ?? latest;
+}
+
+class GrantStream {
   readonly #lease: ClientLease;
   readonly #store: StoreAccess;
   readonly #clock: Clock;
