@@ -98,6 +98,12 @@ interface CommandHooks extends Pick<ProposalHooks, "order"> {
   onResult(result: Result, index: number): void;
 }
 
+interface CommandExtras {
+  readonly hooks?: CommandHooks;
+  /** Below feature level 4, the cluster executes the command without the rule. */
+  readonly rule?: LifetimeRule | undefined;
+}
+
 /** Keeps the decoded result, so that it is decoded only once. */
 class EncodedHooks implements ProposalHooks {
   readonly order: ProposalHooks["order"];
@@ -142,25 +148,19 @@ export class StoreAccess {
    * The command takes its place in the order of the client's commands before this returns. `name` is the lock that it
    * concerns. A body of StoreCommand is sent as one, which is the shorter form in the log.
    */
-  async execute(command: ExtendedCommand, name = "", signal?: AbortSignal, hooks?: CommandHooks): Promise<Result> {
-    const bytes = encodeStoreCommand(command);
-    if (bytes.length > COMMAND_BYTES_MAX) throw tooLarge(oversizedIn(command), bytes.length, COMMAND_BYTES_MAX);
-    const target = hasExtendedBody(bytes) ? "extended" : "store";
-    const encoded = hooks && new EncodedHooks(hooks);
-    const { result } = await this.#client.submit(ownProposalOf(bytes, encoded), target, signal);
-    return this.#checked(encoded?.result ?? decodeStoreResult(result), "UNCERTAIN", name);
-  }
-
-  /** Works like `execute`. Below feature level 4, the cluster executes the command without the rule. */
-  async executeWithRule(
+  async execute(
     command: ExtendedCommand,
-    rule: LifetimeRule,
     name = "",
     signal?: AbortSignal,
+    extras: CommandExtras = {},
   ): Promise<Result> {
-    const proposal = ownProposalOf(encodeStoreCommand(command), undefined, rule);
-    const { result } = await this.#client.submit(proposal, "extended", signal);
-    return this.#checked(decodeStoreResult(result), "UNCERTAIN", name);
+    const { hooks, rule } = extras;
+    const bytes = encodeStoreCommand(command);
+    if (bytes.length > COMMAND_BYTES_MAX) throw tooLarge(oversizedIn(command), bytes.length, COMMAND_BYTES_MAX);
+    const target = rule !== undefined || hasExtendedBody(bytes) ? "extended" : "store";
+    const encoded = hooks && new EncodedHooks(hooks);
+    const { result } = await this.#client.submit(ownProposalOf(bytes, encoded, rule), target, signal);
+    return this.#checked(encoded?.result ?? decodeStoreResult(result), "UNCERTAIN", name);
   }
 
   async query(query: StoreQuery, options?: StoreQueryOptions): Promise<QueryResult> {

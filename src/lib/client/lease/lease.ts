@@ -192,7 +192,7 @@ export class ClientLease {
       this.grants.noteIndex(index);
     };
     try {
-      return await this.#store.execute(latest(), name, signal, { order, update, onResult });
+      return await this.#store.execute(latest(), name, signal, { hooks: { order, update, onResult } });
     } catch (error) {
       if (signal?.aborted && error === signal.reason) throw error;
       // Delayed requests may still bring the lease and its claims into a new namespace of that name,
@@ -241,7 +241,7 @@ export class ClientLease {
       return command();
     };
     try {
-      await this.#store.execute(command(), "", undefined, { update, onResult: () => {} });
+      await this.#store.execute(command(), "", undefined, { hooks: { update, onResult: () => {} } });
       this.#acknowledged(sent);
       this.#renewAt(sent.nowMs + this.#ttlMs / RENEWALS_PER_TTL);
     } catch (error) {
