@@ -46,12 +46,8 @@ export interface Failure {
    * grow.
    */
   readonly isLost?: boolean;
-  /** For FEATURE_NOT_ENABLED: the nodes that lack the feature. */
-  readonly nodes?: string;
-  /** For FEATURE_NOT_ENABLED: the named command that those nodes lack. Absent if they lack the feature level. */
-  readonly command?: string;
-  /** Why NATS refused the last reconnect. */
-  readonly refusal?: string;
+  /** Further values of the error: `nodes` and `command` for a missing feature, `refusal` for a refused reconnect. */
+  readonly values?: Readonly<Record<string, string>>;
   /** If another cluster of the name is in the way: the error, which names the clusters. */
   readonly error?: GraftError;
   /** The size of a result that was larger than the read accepted. */
@@ -194,7 +190,8 @@ export const OUT_OF_ORDER = failing("TIMED_OUT", "an earlier command was not don
 function disconnected({ wasSent, refusal }: Extract<Reply, { kind: "disconnected" }>): Failure {
   const lost = "the connection to NATS was lost";
   if (refusal === undefined) return failing("TIMED_OUT", lost, wasSent);
-  return { ...failing("TIMED_OUT", `${lost}, and an attempt to log in again failed: ${refusal}`, wasSent), refusal };
+  const reason = `${lost}, and an attempt to log in again failed: ${refusal}`;
+  return { ...failing("TIMED_OUT", reason, wasSent), values: { refusal } };
 }
 
 function unanswered(reply: Exclude<Reply, { kind: "reply" }>, namespace: string | undefined): Failure {
@@ -229,7 +226,8 @@ function refusal(response: Extract<ClientResponse, { type: "error" }>): Failure 
       return failing(code, message, mayHaveExecuted, true);
     case "FEATURE_NOT_ENABLED": {
       const { nodes = "", command } = response;
-      return { ...failing(code, message, mayHaveExecuted, true), nodes, ...(command === undefined ? {} : { command }) };
+      const values: Failure["values"] = command === undefined ? { nodes } : { nodes, command };
+      return { ...failing(code, message, mayHaveExecuted, true), values };
     }
     case "OUT_OF_ORDER":
       return OUT_OF_ORDER;
@@ -253,14 +251,12 @@ export function errorOf(
   failure: Failure,
   inDoubt: boolean,
 ): GraftError {
-  const { code, nodes, command } = failure;
+  const { code, values } = failure;
   const named: Record<string, string> = failure.final || cluster === undefined ? {} : { cluster };
   const reason = "cluster" in named ? `${failure.reason} (cluster ${cluster})` : failure.reason;
-  const lacking = { ...(nodes === undefined ? {} : { nodes }), ...(command === undefined ? {} : { command }) };
   const scope = (code === "UNKNOWN_NAMESPACE" || code === "NO_LEADER") && namespace !== undefined ? { namespace } : {};
-  const refused = failure.refusal === undefined ? {} : { refusal: failure.refusal };
   const message = code === "NO_LEADER" ? `${reason}. ${noLeaderCauses(namespace)}` : reason;
-  const last = failure.error ?? new GraftError(code, message, { reason, ...named, ...lacking, ...scope, ...refused });
+  const last = failure.error ?? new GraftError(code, message, { reason, ...named, ...values, ...scope });
   return inDoubt ? uncertain(reason, named, { cause: last }) : last;
 }
 
