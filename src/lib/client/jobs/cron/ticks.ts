@@ -45,7 +45,7 @@ function parsed(rule: CronRule): Parsed {
   return added;
 }
 
-function succeeds(parse: () => unknown): boolean {
+export function succeeds(parse: () => unknown): boolean {
   try {
     parse();
     return true;

@@ -1,6 +1,7 @@
 /** Checks the name of a time zone, and warns of names that the runtime accepts but people misread. */
 import { invalidOption } from "../../../errors.ts";
 import { checkedText } from "../../values/kv-arguments.ts";
+import { succeeds } from "./ticks.ts";
 
 /** The three-letter zone names that have only one meaning, and so need no warning. */
 const CLEAR_NAMES = /^(?:UTC|UCT|GMT|PRC|ROC|ROK|CET|EET|MET|WET)$/i;
@@ -29,13 +30,7 @@ function resolved(timeZone: string): string {
  */
 export function resemblesZone(word: string): boolean {
   if (AREA.test(word)) return true;
-  if (!/^[A-Z]/.test(word)) return false;
-  try {
-    resolved(word);
-    return true;
-  } catch {
-    return false;
-  }
+  return /^[A-Z]/.test(word) && succeeds(() => resolved(word));
 }
 
 /** @throws GraftError INVALID_OPTION if there is no such zone */
