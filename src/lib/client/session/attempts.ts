@@ -15,7 +15,7 @@ import type { CallerCodec } from "../../wire/client-codec.ts";
 import type { SessionActivity } from "./activity.ts";
 import type { ClusterTiming } from "./cluster-timing.ts";
 import type { SentAttempt } from "./reachability.ts";
-import type { ClientTransport, Reply, RequestOptions } from "./transport.ts";
+import type { ClientTransport, RequestOptions, RequestOutcome } from "./transport.ts";
 
 export interface AttemptDeps {
   readonly transport: ClientTransport;
@@ -86,7 +86,7 @@ export const attemptTimeoutMs = ({ count, deadlineMs }: Attempts, nowMs: number,
   Math.min(deadlineMs - nowMs, holdMs + 2 * delayMs + backoffMs(ATTEMPT_TIMEOUT, count));
 
 /** Converts a reply to an outcome or a failure, and tells `Reachability` whether a leader has answered. */
-export function classify(deps: AttemptDeps, reply: Reply, attempt: SentAttempt): Outcome | Failure {
+export function classify(deps: AttemptDeps, reply: RequestOutcome, attempt: SentAttempt): Outcome | Failure {
   const answer = answerIn(deps, reply);
   const reachability = deps.activity?.reachability;
   if (reachability === undefined || reply.kind === "closed") return answer;
@@ -96,7 +96,7 @@ export function classify(deps: AttemptDeps, reply: Reply, attempt: SentAttempt):
   return answer;
 }
 
-function answerIn({ codec, transport, timing }: AttemptDeps, reply: Reply): Outcome | Failure {
+function answerIn({ codec, transport, timing }: AttemptDeps, reply: RequestOutcome): Outcome | Failure {
   if (reply.kind !== "reply") return unanswered(reply, transport.namespace);
   const decoded = codec.decodeResponse(reply.bytes);
   if (!decoded.ok) return GARBLED;
@@ -187,14 +187,14 @@ const LEADER_CHANGED = failing("TIMED_OUT", "the leader changed before it answer
 /** The command arrived before an earlier one of its session. It is sent again as soon as the earlier ones are done. */
 export const OUT_OF_ORDER = failing("TIMED_OUT", "an earlier command was not done in time", false);
 
-function disconnected({ wasSent, refusal }: Extract<Reply, { kind: "disconnected" }>): Failure {
+function disconnected({ wasSent, refusal }: Extract<RequestOutcome, { kind: "disconnected" }>): Failure {
   const lost = "the connection to NATS was lost";
   if (refusal === undefined) return failing("TIMED_OUT", lost, wasSent);
   const reason = `${lost}, and an attempt to log in again failed: ${refusal}`;
   return { ...failing("TIMED_OUT", reason, wasSent), values: { refusal } };
 }
 
-function unanswered(reply: Exclude<Reply, { kind: "reply" }>, namespace: string | undefined): Failure {
+function unanswered(reply: Exclude<RequestOutcome, { kind: "reply" }>, namespace: string | undefined): Failure {
   switch (reply.kind) {
     case "noResponders":
       return namespace === undefined ? NO_RESPONDERS : unserved(namespace);

@@ -33,8 +33,6 @@ import { SentMessages, subjectOnWire } from "./sent-messages.ts";
 import type { RequestOptions, RequestOutcome } from "./transport.ts";
 import { TurnBatches } from "./turn-batches.ts";
 
-export type { RequestOutcome };
-
 const LEADER_PING_TIMEOUT_MS = 5000;
 
 /** The most bytes of commands in one message while the subject is shared. Each such message costs a round trip. */

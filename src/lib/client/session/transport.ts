@@ -43,14 +43,12 @@ export interface RequestOptions {
   readonly takePush?: ((bytes: Uint8Array) => boolean) | undefined;
 }
 
-export type Reply = RequestOutcome;
-
 /** Sends requests to the leader. If a method rejects, nothing was sent, and a retry would fail too. */
 export interface ClientTransport {
   /** Sends a request to the `propose` subject of the transport's namespace. */
-  propose(bytes: Uint8Array, timeoutMs: number, options?: RequestOptions): Promise<Reply>;
+  propose(bytes: Uint8Array, timeoutMs: number, options?: RequestOptions): Promise<RequestOutcome>;
   /** Sends a request to the `read` subject of the transport's namespace. */
-  read(bytes: Uint8Array, timeoutMs: number, options?: RequestOptions): Promise<Reply>;
+  read(bytes: Uint8Array, timeoutMs: number, options?: RequestOptions): Promise<RequestOutcome>;
   /**
    * Pings the leader, and resolves with its estimate of the time for a commit, in ms. Resolves with null if no
    * leader answers.

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { textsUnder } from "../../../../src/lib/client/kv/texts.ts";
 import { KvClient } from "../../../../src/lib/client/session/kv-client.ts";
 import { SessionClient, type SessionClientDeps } from "../../../../src/lib/client/session/session-client.ts";
-import type { Reply } from "../../../../src/lib/client/session/transport.ts";
+import type { RequestOutcome } from "../../../../src/lib/client/session/transport.ts";
 import { encodeEnvelope } from "../../../../src/lib/raft/driver/apply/envelope.ts";
 import { Sessions } from "../../../../src/lib/raft/driver/apply/sessions.ts";
 import type { ClientErrorCode, ClientResponse } from "../../../../src/lib/raft/ports/client-listener.ts";
@@ -93,7 +93,7 @@ class Cluster {
     return promise;
   }
 
-  #send(frame: Uint8Array, waitMs: number): Promise<Reply> {
+  #send(frame: Uint8Array, waitMs: number): Promise<RequestOutcome> {
     const fate = this.fates.shift() ?? "done";
     const decoded = codec.decodeRequest(frame);
     if (!decoded.ok) throw new Error("malformed request");
@@ -119,11 +119,11 @@ class Cluster {
     return this.sessions.apply(encodeEnvelope(request), this.#index);
   }
 
-  #answer(response: ClientResponse): Promise<Reply> {
+  #answer(response: ClientResponse): Promise<RequestOutcome> {
     return Promise.resolve({ kind: "reply", bytes: codec.encodeResponse(response) });
   }
 
-  #silence(waitMs: number): Promise<Reply> {
+  #silence(waitMs: number): Promise<RequestOutcome> {
     return new Promise((resolve) => {
       this.clock.at(this.clock.now + waitMs, () => resolve({ kind: "timedOut" }));
     });

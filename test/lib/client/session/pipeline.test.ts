@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { SessionActivity } from "../../../../src/lib/client/session/activity.ts";
 import { SessionClient, storeClientOf } from "../../../../src/lib/client/session/session-client.ts";
-import type { Reply } from "../../../../src/lib/client/session/transport.ts";
+import type { RequestOutcome } from "../../../../src/lib/client/session/transport.ts";
 import type { ClientErrorCode, ClientRequest } from "../../../../src/lib/raft/ports/client-listener.ts";
 import { encodeCommand } from "../../../../src/lib/store/keys/format.ts";
 import { ownProposalOf } from "../../../../src/lib/wire/client-codec.ts";
@@ -10,11 +10,11 @@ import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";
 import { VirtualClock } from "../../../support/virtual-clock.ts";
 
 const codec = createClientCodec();
-const ok = (index = 1, result: Uint8Array = new Uint8Array()): Reply => ({
+const ok = (index = 1, result: Uint8Array = new Uint8Array()): RequestOutcome => ({
   kind: "reply",
   bytes: codec.encodeResponse({ type: "ok", index, result }),
 });
-const refusal = (code: ClientErrorCode, message = ""): Reply => ({
+const refusal = (code: ClientErrorCode, message = ""): RequestOutcome => ({
   kind: "reply",
   bytes: codec.encodeResponse({ type: "error", code, message, mayHaveExecuted: false, leader: null }),
 });
@@ -26,11 +26,11 @@ const PUT = encodeCommand({ type: "put", key: "a", value: new Uint8Array() });
  * `line` describes the request: "1/3 from 2" means client 1 and sequence number 3, where 2 is the lowest sequence
  * number whose answer the client still waits for.
  */
-function rig(answer: (line: string, request: ClientRequest) => Reply | null, options = {}) {
+function rig(answer: (line: string, request: ClientRequest) => RequestOutcome | null, options = {}) {
   const clock = new VirtualClock();
   const sent: string[] = [];
   let clients = 0;
-  const send = async (bytes: Uint8Array, timeoutMs: number): Promise<Reply> => {
+  const send = async (bytes: Uint8Array, timeoutMs: number): Promise<RequestOutcome> => {
     const decoded = codec.decodeRequest(bytes);
     if (!decoded.ok) throw new Error(decoded.problem);
     const { request } = decoded;
@@ -169,7 +169,7 @@ test("a command that is aborted in flight fails with UNCERTAIN at once, is not s
   expect(sent).toEqual(["1/1 from 1", "1/2 from 1", "1/2 from 2"]);
 });
 
-test.each<[string, Reply, string]>([
+test.each<[string, RequestOutcome, string]>([
   ["it fails with UNCERTAIN if the attempt got no answer", { kind: "timedOut" }, "UNCERTAIN"],
   ["it rejects with the abort reason if the attempt reached no node", { kind: "noResponders" }, "STOP"],
 ])("a command that is aborted after one attempt is not sent again: %s", async (_, reply, code) => {
@@ -231,7 +231,7 @@ test("a command does not time out while the invalid commands before it are refus
 
 test("when one command's refusal forces later commands to be resent, the retry statistics count them under that refusal's error code", async () => {
   const activity = new SessionActivity("graft", new VirtualClock());
-  const answer = (line: string): Reply => {
+  const answer = (line: string): RequestOutcome => {
     if (line === "1/1 from 1") return refusal("INVALID_REQUEST");
     return line.endsWith("from 1") ? refusal("OUT_OF_ORDER") : ok();
   };

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { type Broker, startBroker } from "../../../../src/lab/broker/server.ts";
-import { Requester, type RequestOutcome } from "../../../../src/lib/client/session/requester.ts";
+import { Requester } from "../../../../src/lib/client/session/requester.ts";
+import type { RequestOutcome } from "../../../../src/lib/client/session/transport.ts";
 import { connectNats, type NatsLink } from "../../../../src/lib/nats/connection.ts";
 import { NatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
 import type { ClientRequest, ClientResponse, Respond } from "../../../../src/lib/raft/ports/client-listener.ts";

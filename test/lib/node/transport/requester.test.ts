@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { Requester, type RequestOutcome } from "../../../../src/lib/client/session/requester.ts";
+import { Requester } from "../../../../src/lib/client/session/requester.ts";
+import type { RequestOutcome } from "../../../../src/lib/client/session/transport.ts";
 import type { LinkWatcher } from "../../../../src/lib/nats/link.ts";
 import { RETRY_WAIT_MS } from "../../../../src/lib/nats/link.ts";
 import { directSubject, events, LEADERS, whoListens } from "../../../../src/lib/nats/subjects.ts";
