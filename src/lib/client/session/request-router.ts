@@ -63,10 +63,6 @@ export class RequestRouter {
     return this.#listener;
   }
 
-  get isDiscovering(): boolean {
-    return this.#held !== null;
-  }
-
   /** False while it is of no use to ask who listens. */
   get mayAsk(): boolean {
     return !this.#isClosed && this.#deps.link.isUp && this.#mayRequestDirectly;

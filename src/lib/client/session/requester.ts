@@ -135,11 +135,6 @@ export class Requester {
     this.#router.discover();
   }
 
-  /** The number of unsettled requests, without the discovery's own. */
-  get waiting(): number {
-    return this.#router.isDiscovering ? this.#pending.count - 1 : this.#pending.count;
-  }
-
   /** Implements `ClientTransport.orderedBytesMax`. */
   get orderedBytesMax(): number | undefined {
     if (!this.#filter.isSubjectShared) return undefined;

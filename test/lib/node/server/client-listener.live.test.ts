@@ -1,6 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { type Broker, startBroker } from "../../../../src/lab/broker/server.ts";
-import { Requester } from "../../../../src/lib/client/session/requester.ts";
 import type { RequestOutcome } from "../../../../src/lib/client/session/transport.ts";
 import { connectNats, type NatsLink } from "../../../../src/lib/nats/connection.ts";
 import { NatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
@@ -8,6 +7,7 @@ import type { ClientRequest, ClientResponse, Respond } from "../../../../src/lib
 import { encodeBatch } from "../../../../src/lib/wire/client-batches.ts";
 import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";
 import { VirtualClock } from "../../../support/virtual-clock.ts";
+import { CountingRequester } from "../transport/counting-requester.ts";
 import { FaultyProxy } from "../transport/faulty-proxy.ts";
 
 const codec = createClientCodec();
@@ -47,7 +47,7 @@ async function settled(...links: NatsLink[]): Promise<void> {
 
 async function client() {
   const link = await linkTo("client");
-  const requester = new Requester({ link, clusterName: "zy" });
+  const requester = new CountingRequester({ link, clusterName: "zy" });
   // A new requester asks which node is the leader. Wait until that question has been delivered.
   await link.flush();
   return { link, requester };
@@ -297,7 +297,11 @@ describe("a client's Requester", () => {
     await link.flush();
     const clock = new VirtualClock();
     const other = await linkTo("client");
-    const requester = new Requester({ link: other, clusterName: "zy", ...(clock === undefined ? {} : { clock }) });
+    const requester = new CountingRequester({
+      link: other,
+      clusterName: "zy",
+      ...(clock === undefined ? {} : { clock }),
+    });
     const settled: RequestOutcome[] = [];
     const requested = requester.request(PROPOSE, new Uint8Array([1]), 100).then((outcome) => settled.push(outcome));
     clock.pass(99);
@@ -323,7 +327,7 @@ describe("a client's Requester", () => {
     const line = await FaultyProxy.start(broker.port);
     cleanups.push(() => line.close());
     const other = await linkTo("client", line.url);
-    const requester = new Requester({ link: other, clusterName: "zy" });
+    const requester = new CountingRequester({ link: other, clusterName: "zy" });
     await other.flush();
     const requested = requester.request(PROPOSE, new Uint8Array([1]), WAIT_MS);
     line.hold();

@@ -1,6 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { type Broker, startBroker } from "../../../../src/lab/broker/server.ts";
-import { Requester } from "../../../../src/lib/client/session/requester.ts";
 import type { RequestOutcome } from "../../../../src/lib/client/session/transport.ts";
 import { connectNats, type NatsLink } from "../../../../src/lib/nats/connection.ts";
 import { NatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
@@ -8,6 +7,7 @@ import type { ClientRequest, ClientResponse, Respond } from "../../../../src/lib
 import { answersFrom, encodeBatch } from "../../../../src/lib/wire/client-batches.ts";
 import { clientMessageFrom, createClientCodec, encodeAnswers } from "../../../../src/lib/wire/listener-codec.ts";
 import { VirtualClock } from "../../../support/virtual-clock.ts";
+import { CountingRequester } from "./counting-requester.ts";
 import { FaultyProxy } from "./faulty-proxy.ts";
 
 const batchFrom = (bytes: Uint8Array) => clientMessageFrom(bytes).batch;
@@ -71,7 +71,7 @@ async function leader() {
 
 async function newRequester(clock?: VirtualClock, url?: string) {
   const link = await linkTo(url);
-  const requester = new Requester({ link, clusterName: "zy", ...(clock === undefined ? {} : { clock }) });
+  const requester = new CountingRequester({ link, clusterName: "zy", ...(clock === undefined ? {} : { clock }) });
   // A new requester asks which node is the leader. Wait until that question has been delivered.
   await link.flush();
   const outcomes: RequestOutcome[] = [];

@@ -1,5 +1,4 @@
 import { describe, expect, test } from "vitest";
-import { Requester } from "../../../../src/lib/client/session/requester.ts";
 import type { RequestOutcome } from "../../../../src/lib/client/session/transport.ts";
 import type { LinkWatcher } from "../../../../src/lib/nats/link.ts";
 import { RETRY_WAIT_MS } from "../../../../src/lib/nats/link.ts";
@@ -8,6 +7,7 @@ import { NatsClientListener } from "../../../../src/lib/node/server/client-liste
 import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";
 import { MemoryLink, MemoryNats } from "../../../support/memory-nats.ts";
 import { VirtualClock } from "../../../support/virtual-clock.ts";
+import { CountingRequester } from "./counting-requester.ts";
 
 const PROPOSE = "graft.zy.propose";
 const READ = "graft.zy.read";
@@ -59,7 +59,7 @@ test.each<[string, string, RequestOutcome]>([
     const clock = new VirtualClock();
     const link = new GuardedLink(new MemoryNats(clock));
     link.refused = refused;
-    const requester = new Requester({ link, clusterName: "zy", clock });
+    const requester = new CountingRequester({ link, clusterName: "zy", clock });
     const request = (subject: string): Promise<RequestOutcome> => {
       const outcome = requester.request(subject, new Uint8Array([1]), 60_000);
       clock.settle();
@@ -89,7 +89,7 @@ test("a client batches the requests of one event-loop turn only up to the server
   }
   const clock = new VirtualClock();
   const link = new NarrowLink(new MemoryNats(clock));
-  const requester = new Requester({ link, clusterName: "zy", clock });
+  const requester = new CountingRequester({ link, clusterName: "zy", clock });
   const outcomes: string[] = [];
   for (const size of [1500, 1500, 1500, 4096, 1500])
     requester.submit(PROPOSE, new Uint8Array(size), 1000, ({ kind }) => outcomes.push(kind));
@@ -121,7 +121,7 @@ describe("after a leader has announced itself, a client", () => {
     const leader = nats.connect();
     const link = new GuardedLink(nats);
     const clientListener = listen(leader, "n2", directSubject("n2", PROPOSE));
-    const requester = new Requester({ link, clusterName: "zy", clock });
+    const requester = new CountingRequester({ link, clusterName: "zy", clock });
     const request = async (): Promise<string> => {
       const outcome = requester.request(PROPOSE, new Uint8Array([1]), 100);
       clock.settle();
@@ -207,7 +207,7 @@ describe("a client that knows no leader", () => {
     };
     const connect = () => {
       const link = nats.connect();
-      const requester = new Requester({ link, clusterName: "zy", clock });
+      const requester = new CountingRequester({ link, clusterName: "zy", clock });
       const outcomes: string[] = [];
       const request = (bytes = REGISTER, timeoutMs = 1000): void => {
         requester.submit(PROPOSE, bytes, timeoutMs, ({ kind }) => outcomes.push(kind));
@@ -302,7 +302,7 @@ test("a client whose inbox is still forbidden sends no request when it tries the
   );
   const link = new GuardedLink(nats);
   link.refused = "_INBOX.";
-  const requester = new Requester({ link, clusterName: "zy", clock });
+  const requester = new CountingRequester({ link, clusterName: "zy", clock });
   clock.pass(RETRY_WAIT_MS + 1000);
   const outcome = requester.request(PROPOSE, Uint8Array.of(1), 1000);
   clock.pass(2000);
