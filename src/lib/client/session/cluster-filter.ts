@@ -2,41 +2,12 @@
  * Connects a requester's messages with its choice of a cluster (`cluster-choice.ts`). It adds the pinned id to what is
  * sent, and turns what is received into events.
  */
-import { CLUSTER_FIELD_BYTES_MAX, encodeExpectedCluster, responderIn } from "../../wire/cluster-ids.ts";
+import { encodeExpectedCluster, responderIn } from "../../wire/cluster-ids.ts";
 import { announcerIn, clusterIdIn, listenerIn } from "../../wire/listener-events.ts";
 import type { ReplyEffect } from "./cluster-choice.ts";
 import type { ClusterPin } from "./cluster-pin.ts";
 
-export interface ClusterFilter {
-  /** True while another cluster receives a share of the messages. Resending those changes their order. */
-  readonly isSubjectShared: boolean;
-  /** The most bytes that `addressed` adds. */
-  readonly addressBytesMax: number;
-  /** Returns an encoded ClientRequest that names the pinned cluster, or asks for the id. */
-  addressed(message: Uint8Array): Uint8Array;
-  /** Pins the cluster that has answered the client's question who listens, unless that cluster has a rival. */
-  discovered(announcement: Uint8Array): void;
-  /**
-   * Returns whether `bytes` are an announcement of the client's cluster, or its answer to a roll call. Before the pin
-   * is set, the announcement of any cluster counts. `listener` is the node that requests go to.
-   */
-  isFromOwnCluster(bytes: Uint8Array, listener: string | null): boolean;
-  /** Returns what to do about an encoded ClientResponse to a message that was sent again `resends` times. */
-  replied(response: Uint8Array, resends: number): ReplyEffect | null;
-}
-
-/** Sends messages as they are, so any cluster of the name may serve them. */
-export const ANY_CLUSTER: ClusterFilter = {
-  isSubjectShared: false,
-  addressBytesMax: 0,
-  addressed: (message) => message,
-  discovered: () => undefined,
-  isFromOwnCluster: (bytes) => listenerIn(bytes) !== null,
-  replied: () => null,
-};
-
-export class PinnedClusterFilter implements ClusterFilter {
-  readonly addressBytesMax = CLUSTER_FIELD_BYTES_MAX;
+export class ClusterFilter {
   readonly #pin: ClusterPin;
   /** The id is encoded once, and not for each message. */
   #field: { readonly id: string | null; readonly bytes: Uint8Array } | null = null;
@@ -49,17 +20,23 @@ export class PinnedClusterFilter implements ClusterFilter {
     return this.#pin.isSubjectShared;
   }
 
+  /** Returns an encoded ClientRequest that names the pinned cluster, or asks for the id. */
   addressed(message: Uint8Array): Uint8Array {
     const { id } = this.#pin;
     if (this.#field === null || this.#field.id !== id) this.#field = { id, bytes: encodeExpectedCluster(id) };
     return Buffer.concat([message, this.#field.bytes]);
   }
 
+  /** Pins the cluster that has answered the client's question who listens, unless that cluster has a rival. */
   discovered(announcement: Uint8Array): void {
     const leader = announcerIn(announcement);
     if (leader?.rivalId === null) this.#pin.servedBy(leader.clusterId);
   }
 
+  /**
+   * Returns whether `bytes` are an announcement of the client's cluster, or its answer to a roll call. Before the pin
+   * is set, the announcement of any cluster counts. `listener` is the node that requests go to.
+   */
   isFromOwnCluster(bytes: Uint8Array, listener: string | null): boolean {
     const node = listenerIn(bytes);
     if (node === null) return this.#isOwnNodePresent(bytes);
@@ -69,6 +46,7 @@ export class PinnedClusterFilter implements ClusterFilter {
     return !this.#pin.isForeign(leader.clusterId);
   }
 
+  /** Returns what to do about an encoded ClientResponse to a message that was sent again `resends` times. */
   replied(response: Uint8Array, resends: number): ReplyEffect | null {
     return this.#pin.step({ type: "replied", origin: responderIn(response), resends });
   }

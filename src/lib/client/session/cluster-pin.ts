@@ -38,7 +38,7 @@ export class ClusterPin {
     return this.#choice.id;
   }
 
-  /** True while another cluster receives a share of the messages. */
+  /** True while another cluster receives a share of the messages. Resending those changes their order. */
   get isSubjectShared(): boolean {
     return this.#choice.sharedRepliesLeft > 0;
   }

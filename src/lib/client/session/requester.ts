@@ -17,9 +17,10 @@ import { eventSender, reads, subscriptionToEvents, whoListens } from "../../nats
 import { realClock } from "../../platform/real-clock.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
+import { CLUSTER_FIELD_BYTES_MAX } from "../../wire/cluster-ids.ts";
 import { LEADER_PING, listenerIn, numberIn } from "../../wire/listener-events.ts";
 import { copyOf } from "../../wire/protobuf.ts";
-import { ANY_CLUSTER, type ClusterFilter, PinnedClusterFilter } from "./cluster-filter.ts";
+import { ClusterFilter } from "./cluster-filter.ts";
 import { ClusterPin, type ClusterPinOptions } from "./cluster-pin.ts";
 import type { ClusterTiming } from "./cluster-timing.ts";
 import { namespaceImported, newInboxIn } from "./namespace.ts";
@@ -52,7 +53,7 @@ export interface RequesterOptions {
   /** The prefix of the reply subjects, each of which adds one token. The default is a new inbox. */
   readonly inbox?: string | undefined;
   readonly route?: ReplyRoute | undefined;
-  /** Keeps the requester with one cluster. Without it, any cluster of the name may serve a request. */
+  /** By default the requester stays with the first cluster that serves it. */
   readonly pin?: PinOptions;
   /** The default is the real clock. */
   readonly clock?: Clock;
@@ -93,7 +94,7 @@ export class Requester {
     namespace = DEFAULT_NAMESPACE,
     inbox = newInboxIn(link, clusterName, namespace),
     route = new ReplyRoute(),
-    pin,
+    pin = {},
     clock = realClock,
     isAnswer = () => true,
     timing,
@@ -104,7 +105,7 @@ export class Requester {
     this.#timing = timing;
     this.#route = route;
     this.#refusals = new PermissionRefusals(clock);
-    this.#filter = pin === undefined ? ANY_CLUSTER : new PinnedClusterFilter(this.#newPin(clusterName, pin, clock));
+    this.#filter = new ClusterFilter(this.#newPin(clusterName, pin, clock));
     this.#pending = new PendingRequests(link, clock, (untilMs) => this.#expire(untilMs));
     this.#sent = new SentMessages(link, inbox, this.#pending);
     this.#router = new RequestRouter({
@@ -206,7 +207,7 @@ export class Requester {
   }
 
   get #bytesMax(): number {
-    return this.#link.payloadBytesMax - this.#filter.addressBytesMax;
+    return this.#link.payloadBytesMax - CLUSTER_FIELD_BYTES_MAX;
   }
 
   #newPin(cluster: string, { clusterId, onMoved }: PinOptions, clock: Clock): ClusterPin {

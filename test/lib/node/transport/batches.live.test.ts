@@ -5,6 +5,7 @@ import { connectNats, type NatsLink } from "../../../../src/lib/nats/connection.
 import { NatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
 import type { ClientRequest, ClientResponse, Respond } from "../../../../src/lib/raft/ports/client-listener.ts";
 import { answersFrom, encodeBatch } from "../../../../src/lib/wire/client-batches.ts";
+import { encodeExpectedCluster } from "../../../../src/lib/wire/cluster-ids.ts";
 import { clientMessageFrom, createClientCodec, encodeAnswers } from "../../../../src/lib/wire/listener-codec.ts";
 import { VirtualClock } from "../../../support/virtual-clock.ts";
 import { CountingRequester } from "./counting-requester.ts";
@@ -99,7 +100,7 @@ describe("requests that a client makes in one event-loop turn", () => {
     expect(client.requester.waiting).toBe(4);
     await settled(client.link, link);
     expect(messages.map(({ bytes }) => batchFrom(bytes)?.map((each) => [...each]) ?? [...bytes])).toEqual([
-      [...proposal(1)],
+      [...proposal(1), ...encodeExpectedCluster(null)],
       [2, 3, 4].map((command) => [...proposal(command)]),
     ]);
   });
@@ -277,7 +278,7 @@ describe("a new leader", () => {
     };
     for (const text of ["", "{", "null", '{"type":"stops"}']) await send(text);
     expect([client.requester.waiting, reported]).toEqual([2, 0]);
-    for (let count = 0; count < 2; count += 1) await send('{"type":"listens","node":"n2"}');
+    for (let count = 0; count < 2; count += 1) await send('{"type":"listens","node":"n2","clusterId":"c1"}');
     expect([client.requester.waiting, reported, client.requester.leaderAnnouncements]).toEqual([0, 1, 2]);
     expect(client.outcomes).toEqual([{ kind: "leaderChanged" }, { kind: "leaderChanged" }]);
   });

@@ -4,6 +4,7 @@ import type { LinkWatcher } from "../../../../src/lib/nats/link.ts";
 import { RETRY_WAIT_MS } from "../../../../src/lib/nats/link.ts";
 import { directSubject, events, LEADERS, whoListens } from "../../../../src/lib/nats/subjects.ts";
 import { NatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
+import { CLUSTER_FIELD_BYTES_MAX, encodeExpectedCluster } from "../../../../src/lib/wire/cluster-ids.ts";
 import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";
 import { MemoryLink, MemoryNats } from "../../../support/memory-nats.ts";
 import { VirtualClock } from "../../../support/virtual-clock.ts";
@@ -91,12 +92,12 @@ test("a client batches the requests of one event-loop turn only up to the server
   const link = new NarrowLink(new MemoryNats(clock));
   const requester = new CountingRequester({ link, clusterName: "zy", clock });
   const outcomes: string[] = [];
-  for (const size of [1500, 1500, 1500, 4096, 1500])
+  for (const size of [1500, 1500, 1500, 4096 - CLUSTER_FIELD_BYTES_MAX, 1500])
     requester.submit(PROPOSE, new Uint8Array(size), 1000, ({ kind }) => outcomes.push(kind));
   clock.settle();
   expect(outcomes).toHaveLength(5);
   expect(link.sizes).toHaveLength(4);
-  expect(Math.max(...link.sizes)).toBe(4096);
+  expect(Math.max(...link.sizes)).toBe(4096 - CLUSTER_FIELD_BYTES_MAX + encodeExpectedCluster(null).length);
 });
 
 describe("after a leader has announced itself, a client", () => {
@@ -129,7 +130,7 @@ describe("after a leader has announced itself, a client", () => {
       return (await outcome).kind;
     };
     const announce = (): void => {
-      leader.publish(events("zy", "n2"), new TextEncoder().encode('{"type":"listens","node":"n2"}'));
+      leader.publish(events("zy", "n2"), new TextEncoder().encode('{"type":"listens","node":"n2","clusterId":"c1"}'));
       clock.settle();
     };
     return { received, hanging, link, clientListener, request, announce };
@@ -259,7 +260,8 @@ describe("a client that knows no leader", () => {
     clock.pass(499);
     expect([received, outcomes]).toEqual([[QUESTION], ["timedOut"]]);
     clock.pass(1);
-    expect(received).toEqual([QUESTION, "n1: 2", "n1: 3"]);
+    const field = encodeExpectedCluster(null).join();
+    expect(received).toEqual([QUESTION, `n1: 2,${field}`, `n1: 3,${field}`]);
     clock.pass(500);
     expect([outcomes, requester.waiting]).toEqual([["timedOut", "timedOut", "timedOut"], 0]);
   });
