@@ -13,7 +13,6 @@ import { type ClientResponse, MISSED_REQUEST } from "../../raft/ports/client-lis
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { CallerCodec } from "../../wire/client-codec.ts";
 import type { SessionActivity } from "./activity.ts";
-import type { ClusterTiming } from "./cluster-timing.ts";
 import type { SentAttempt } from "./reachability.ts";
 import type { ClientTransport, RequestOptions, RequestOutcome } from "./transport.ts";
 
@@ -24,7 +23,6 @@ export interface AttemptDeps {
   /** Returns a number in [0, 1). It spreads the retries of many clients over time. */
   readonly random: () => number;
   readonly activity?: SessionActivity | undefined;
-  readonly timing?: ClusterTiming;
 }
 
 /** The result of a command or query. */
@@ -96,11 +94,11 @@ export function classify(deps: AttemptDeps, reply: RequestOutcome, attempt: Sent
   return answer;
 }
 
-function answerIn({ codec, transport, timing }: AttemptDeps, reply: RequestOutcome): Outcome | Failure {
+function answerIn({ codec, transport, activity }: AttemptDeps, reply: RequestOutcome): Outcome | Failure {
   if (reply.kind !== "reply") return unanswered(reply, transport.namespace);
   const decoded = codec.decodeResponse(reply.bytes);
   if (!decoded.ok) return GARBLED;
-  timing?.note(decoded.electionTimeoutMaxMs);
+  activity?.timing.note(decoded.electionTimeoutMaxMs);
   const { response } = decoded;
   return response.type === "ok" ? response : refusal(response);
 }

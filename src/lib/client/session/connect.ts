@@ -19,8 +19,7 @@ import { isClientResponse } from "../../wire/client-batches.ts";
 import { createCallerCodec } from "../../wire/client-codec.ts";
 import { isName } from "../../wire/names.ts";
 import { isRefusedBySimulation, neverSettled } from "../simulation-seam.ts";
-import type { SessionActivity } from "./activity.ts";
-import { ClusterTiming } from "./cluster-timing.ts";
+import { SessionActivity } from "./activity.ts";
 import { KvClient } from "./kv-client.ts";
 import { MembersClient } from "./members-client.ts";
 import { Requester } from "./requester.ts";
@@ -182,23 +181,22 @@ export function commandsOver({
   clock,
   random,
   callTimeoutMs,
-  activity,
+  activity = new SessionActivity(cluster, clock),
 }: ClientDeps): ClientConnection<ProposalClient> {
   const subjects = { propose: proposals(cluster, namespace), read: reads(cluster, namespace) };
-  const timing = activity?.timing ?? new ClusterTiming();
-  const onMoved = (from: string, to: string): void => activity?.onClusterChange(from, to);
+  const onMoved = (from: string, to: string): void => activity.onClusterChange(from, to);
   const requester = new Requester({
     link,
     clusterName: cluster,
     namespace,
     inbox,
-    route: activity?.route,
+    route: activity.route,
     pin: { clusterId, onMoved },
     clock,
-    timing,
+    timing: activity.timing,
     isAnswer: isClientResponse,
   });
-  activity?.reachability.follow(link);
+  activity.reachability.follow(link);
   const deps: SessionClientDeps = {
     transport: {
       cluster,
@@ -218,7 +216,6 @@ export function commandsOver({
     clock,
     random,
     activity,
-    timing,
     ...(callTimeoutMs === undefined ? {} : { timeoutMs: callTimeoutMs }),
   };
   return {
