@@ -107,10 +107,10 @@ test(
 test("a retried request for a lease keeps its original TTL, even if the election timeout has grown meanwhile", async () => {
   const timing = new ClusterTiming();
   const requested: unknown[] = [];
-  const execute = async (...[, , , hooks]: Parameters<StoreAccess["execute"]>) => {
+  const execute = async (...[, , , extras]: Parameters<StoreAccess["execute"]>) => {
     for (const timeoutMs of [2000, 4000]) {
       timing.note(timeoutMs);
-      requested.push(hooks?.update()?.grantLease?.ttlMs);
+      requested.push(extras.hooks.update()?.grantLease?.ttlMs);
     }
   };
   const store = { execute } as unknown as StoreAccess;
