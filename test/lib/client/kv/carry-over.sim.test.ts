@@ -228,6 +228,47 @@ describe("when a schema strips fields from a stored value, update()", () => {
       },
     },
     {
+      what: "refuses a sorted list with a field that only another kind of item knows",
+      stored: [
+        { type: "card", n: 2, expires: 2030 },
+        { type: "bank", n: 1, expires: 2031 },
+      ],
+      schema: z
+        .array(
+          z.discriminatedUnion("type", [
+            z.object({ type: z.literal("card"), n: z.number(), expires: z.number() }),
+            z.object({ type: z.literal("bank"), n: z.number() }),
+          ]),
+        )
+        .transform((items) => items.toSorted((a, b) => a.n - b.n)),
+      compute: (items) => items,
+    },
+    {
+      what: "refuses a sorted list in which the schema turns a number into an object",
+      stored: [B, 1],
+      schema: schemaOf((items) =>
+        items.map((item: Doc) => ({ n: item.n ?? item })).sort((a: Doc, b: Doc) => a.n - b.n),
+      ),
+      compute: (items) => items,
+    },
+    {
+      what: "writes a long sorted list of dictionaries that has no unknown field",
+      stored: Array.from({ length: 300 }, (_, at) => ({ n: 299 - at, m: { [`k${299 - at}`]: 1 } })),
+      schema: schemaOf((items) => items.sort((a: Doc, b: Doc) => a.n - b.n)),
+      compute: (items) => items,
+      written: Array.from({ length: 300 }, (_, n) => ({ n, m: { [`k${n}`]: 1 } })),
+    },
+    {
+      what: "keeps the fields of converted items with ids, although the schema allows no other order or length",
+      stored: { pair: [A, B], tagged: ["tag", A] },
+      schema: z.object({
+        pair: z.tuple([1, 2].map((n) => z.object({ n: z.literal(n), on: z.boolean().default(true) }))),
+        tagged: z.tuple([z.string(), z.object({ n: z.number(), on: z.boolean().default(true) })]),
+      }),
+      compute: (value) => value,
+      written: { pair: [A, B].map((item) => ({ ...item, on: true })), tagged: ["tag", { ...A, on: true }] },
+    },
+    {
       what: "keeps the fields of items whose texts the schema trims",
       stored: [
         { ...TEA, name: "tea " },

@@ -30,3 +30,13 @@ export function agrees(output: unknown, before: unknown, after: unknown, depth =
     agrees(Object(output)[name], Object(before)[name], Object(after)[name], depth + 1),
   );
 }
+
+/** Counts the fields of each name, at all depths. */
+export function nameCounts(value: unknown, counts = new Map<string, number>(), depth = 0): Map<string, number> {
+  if (!isContainer(value) || depth > DEPTH_MAX) return counts;
+  for (const [name, part] of Object.entries(value)) {
+    if (!Array.isArray(value)) counts.set(name, (counts.get(name) ?? 0) + 1);
+    nameCounts(part, counts, depth + 1);
+  }
+  return counts;
+}
