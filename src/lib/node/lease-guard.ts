@@ -72,7 +72,8 @@ interface Job extends RunningJob {
   readonly revocations: bigint;
   readonly stop: AbortController;
   readonly lost: AbortController;
-  readonly settled: LazyAbort;
+  /** Aborts when the work has settled or has lost the lease, which ends its mirrors. */
+  readonly ended: LazyAbort;
   /** A drain waits for the job only while this is 0. Each hand-over that the job itself is waiting for adds 1. */
   exemptions: number;
 }
@@ -251,7 +252,7 @@ export class LeaseGuard {
       revocations: this.#cell.revocations(),
       stop: new AbortController(),
       lost: new AbortController(),
-      settled: new LazyAbort(),
+      ended: new LazyAbort(),
       exemptions: 0,
     };
     this.#jobs.add(job);
@@ -264,7 +265,7 @@ export class LeaseGuard {
   #unregister(job: Job): void {
     this.#jobs.delete(job);
     job.onYield();
-    job.settled.abort(workEnded);
+    job.ended.abort(workEnded);
     this.#publishCounts();
   }
 
@@ -338,13 +339,14 @@ export class LeaseGuard {
     });
   }
 
-  #abortLost({ stop, lost }: Job): void {
+  #abortLost({ stop, lost, ended }: Job): void {
     if (lost.signal.aborted) return;
     const node = this.#nodeId;
     const reason = new GraftError("LEAD_LOST", `${node} has lost its leader lease`, { node });
     // `lost` comes first, so that a listener of `signal` can tell a loss from a drain.
     lost.abort(reason);
     stop.abort(reason);
+    ended.abort(() => reason);
   }
 
   /** Sets the timer for the next `poll`. With null, only a notification causes a poll. */
@@ -355,9 +357,9 @@ export class LeaseGuard {
   }
 }
 
-const leadOf = ({ stop, lost, term, settled }: Job): Lead => ({
-  signal: asWorkSignal(stop.signal, settled),
-  lost: asWorkSignal(lost.signal, settled),
+const leadOf = ({ stop, lost, term, ended }: Job): Lead => ({
+  signal: asWorkSignal(stop.signal, ended),
+  lost: asWorkSignal(lost.signal, ended),
   fencingToken: term,
 });
 

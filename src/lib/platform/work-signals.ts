@@ -3,7 +3,7 @@
  * any other may be a time limit for the mirror's first load.
  */
 
-/** The signal of work that returns does not abort, so its end has a signal of its own. */
+/** Aborts when the work returns, or no longer has its claim or lease. The work's own signal only asks it to stop. */
 export interface WorkEnd {
   readonly signal: AbortSignal;
 }

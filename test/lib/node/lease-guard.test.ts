@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, test, vi } from "vitest";
 import { LeaseCell, newLeaseBuffer } from "../../../src/lib/node/lease-cell.ts";
 import { LeaseGuard } from "../../../src/lib/node/lease-guard.ts";
+import { endOfWork } from "../../../src/lib/platform/work-signals.ts";
 import { useFakeHostTime } from "../../support/fake-timers.ts";
 
 /** These clocks follow the fake timers, so advancing the timers also runs down the lease. */
@@ -193,6 +194,19 @@ describe("lead()", () => {
     void node.guard.lead(later.run);
     await vi.advanceTimersByTimeAsync(100);
     expect(later.seen).toEqual(["began under 3"]);
+  });
+
+  test("ends the mirrors of its callback when the lease is lost, although the callback has not returned", async () => {
+    const node = new Node();
+    node.renew(300);
+    const run = vi.fn(work().run);
+    void node.guard.lead(run);
+    await vi.advanceTimersByTimeAsync(0);
+    const end = endOfWork(run.mock.calls[0][0].signal).signal;
+    expect(end.aborted).toBe(false);
+    node.clear();
+    node.guard.poll();
+    expect(end.reason).toMatchObject({ code: "LEAD_LOST" });
   });
 
   test("aborts a callback that started in one term when the node holds the lease of a later term", async () => {

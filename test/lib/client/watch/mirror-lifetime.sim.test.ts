@@ -167,6 +167,28 @@ test(
   }, "cluster of 1"),
 );
 
+test.each<[string, (client: Client, work: Work) => Promise<unknown>]>([
+  ["an election", (client, work) => client.election("e").run(work)],
+  ["a shard", (client, work) => client.shards("s", 1).run(work)],
+])("the mirror of work that ignores its signal ends when the claim of %s is lost", (_, run) =>
+  simulated(async (sim) => {
+    const client = sim.client();
+    const finished = deferred();
+    const opened: { mirror: Mirror<unknown>; lost: AbortSignal }[] = [];
+    void run(client, async ({ signal, lost }) => {
+      opened.push({ mirror: await client.kv.mirror({ signal }), lost });
+      await finished.promise;
+    });
+    await sim.until(() => opened.length > 0);
+    const { mirror, lost } = present(opened[0]);
+    const heal = sim.isolate(client.name);
+    await aborted(lost);
+    expect(() => mirror.size).toThrow(lost.reason);
+    heal();
+    finished.resolve();
+  }, "cluster of 1")(),
+);
+
 test(
   "the loss of a lock ends a mirror that has its lost signal, but no mirror that was closed before or has no signal",
   simulated(async (sim) => {

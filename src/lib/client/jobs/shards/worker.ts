@@ -103,6 +103,7 @@ export class ShardWorker<Shard> {
     onAbort(ofClaim.signal, (reason) => calls.abort(reason));
     for (let failures = 0; !over.aborted; ) {
       const ended = new LazyAbort();
+      const unlinkLost = onAbort(ofClaim.lost, (reason) => ended.abort(() => reason));
       const lost = asWorkSignal(ofClaim.lost, ended);
       const grant = Object.assign(withSignal(ofClaim, asWorkSignal(calls.signal, ended)), { lost });
       const startedMs = clock.nowMs();
@@ -119,6 +120,7 @@ export class ShardWorker<Shard> {
         calls.abort(workFailure(`the shard "${ofClaim.shard}" of "${ofClaim.name}"`, error));
         calls = sharedController();
       }
+      unlinkLost();
       ended.abort(workEnded);
       recovery?.cancel();
       await abortablePause(clock, pauseMsAfter(failures), over);
