@@ -27,7 +27,7 @@ jobs:
           ${{ fromJSON(
             github.event_name == 'schedule' && '["release","soak"]'
             || inputs.run && inputs.run != 'gate' && format('["{0}"]', inputs.run)
-            || '["check","traces","simulations","test","package","live","alone"]'
+            || '["check","package","traces","test","simulations","live","alone"]'
           ) }}
     runs-on: ubuntu-latest
     # The stages install Debian packages, and make network namespaces.

@@ -35,6 +35,15 @@ test("each Vitest project is run by exactly one command of .ci/run or npm test",
   expect(projects.filter((project) => patterns.filter((pattern) => pattern.test(project)).length !== 1)).toEqual([]);
 });
 
+test("the gate requests and runs each of its stages", () => {
+  const script = read(".ci/run");
+  const defined = [...script.matchAll(/^stage_(\w+)\(\)/gm)].map(([, name]) => name).sort();
+  const [, gate] = /^gate=\((.*)\)$/m.exec(script);
+  const run = [...script.matchAll(/^ *run_stages (.*)$/gm)].flatMap(([, names]) => names.split(" "));
+  expect([...gate.split(" "), "install", "release", "mutants"].sort()).toEqual(defined);
+  expect([...run, "install"].sort()).toEqual(defined);
+});
+
 test("the GitHub workflow has a job for each stage that .ci/run runs before a merge", () => {
   const stages = [...read(".ci/run").matchAll(/^stage_(\w+)\(\)/gm)].map(([, name]) => name);
   const [, jobs] = /\|\| '(\[.*\])'/.exec(read(".github/workflows/ci.yml"));
