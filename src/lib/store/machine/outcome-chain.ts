@@ -7,6 +7,7 @@
  * - An outcome is applied only if its base is the head. Every applied outcome becomes the head, even a rejection,
  *   because a rejection depends on the state too.
  * - An outcome with parts is applied only if all of them have come before it, and the parts alone change nothing.
+ * - The first outcome builds only what differs from the node's own state, so a node needs no room for a second copy.
  */
 import type { Index } from "../../raft/core/types.ts";
 import type { OutcomeId } from "../../raft/ports/outcomes.ts";
@@ -25,7 +26,7 @@ export const changedState = (state: Json, change: Uint8Array): Json =>
 interface Unfinished {
   readonly id: OutcomeId;
   readonly parts: Uint8Array[];
-  /** Reads the parts of a first outcome as they come. Reading a large state at once would block the thread. */
+  /** Compares the parts of a first outcome with the state as they come. Doing that at once would block the thread. */
   readonly reader: SnapshotReader | null;
 }
 
@@ -96,10 +97,11 @@ export class OutcomeChain {
     if (this.hasBegun) {
       this.state = changedState(this.state, unfinished ? Buffer.concat([...unfinished.parts, change]) : change);
     } else {
-      const reader = unfinished?.reader ?? new SnapshotReader();
+      const reader = unfinished?.reader ?? new SnapshotReader(this.state);
       reader.add(change);
       const { state, inUse } = reader.finish();
       this.state = state;
+      this.#stateId = id;
       this.#commandsEndIndex = inUse.length > 0 ? index : 0;
     }
     if (this.state !== before) this.#stateId = id;
@@ -111,7 +113,8 @@ export class OutcomeChain {
 
   /** A leader may have lost leadership between two parts. The next outcome or first part drops what it has left. */
   #addPart({ id, number, change }: LoggedPart): void {
-    if (number === 0) this.#unfinished = { id, parts: [], reader: this.hasBegun ? null : new SnapshotReader() };
+    if (number === 0)
+      this.#unfinished = { id, parts: [], reader: this.hasBegun ? null : new SnapshotReader(this.state) };
     const unfinished = this.#unfinishedOf(id);
     if (unfinished?.parts.length !== number) return;
     const copy = new Uint8Array(change);

@@ -20,6 +20,7 @@ import { jsonOrUndefined } from "../../platform/json.ts";
 import type { Index } from "../../raft/core/types.ts";
 import type { OutcomeId } from "../../raft/ports/outcomes.ts";
 import { isNumber, shaped } from "../../wire/json-checks.ts";
+import { ArrayBuilder, ObjectBuilder } from "./container-builder.ts";
 import { isHandlerName } from "./definition.ts";
 import { isJsonArray, type Json } from "./json.ts";
 
@@ -81,9 +82,15 @@ function* triplesOf(value: Json, key: string | null, depth: number): Generator<s
   }
 }
 
-/** @throws GraftError SNAPSHOT_UNREADABLE */
-export async function readSnapshot(chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<MachineSnapshot> {
-  const reader = new SnapshotReader();
+/**
+ * `known` is as for `SnapshotReader`.
+ * @throws GraftError SNAPSHOT_UNREADABLE
+ */
+export async function readSnapshot(
+  chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+  known: Json = null,
+): Promise<MachineSnapshot> {
+  const reader = new SnapshotReader(known);
   for await (const chunk of chunks) reader.add(chunk);
   return reader.finish();
 }
@@ -95,12 +102,17 @@ interface Header {
 
 /** Reads a snapshot from chunks that may end anywhere. Both methods throw GraftError SNAPSHOT_UNREADABLE. */
 export class SnapshotReader {
-  readonly #tree = new TreeBuilder();
+  readonly #tree: TreeBuilder;
   readonly #parts: Uint8Array[] = [];
   /** The pieces of the line that is not complete yet. */
   #pieces: Uint8Array[] = [];
   #header: Header | null = null;
   #hasEnded = false;
+
+  /** `known` is the canonical state that the node has now. The parts that the snapshot repeats are not built again. */
+  constructor(known: Json) {
+    this.#tree = new TreeBuilder(known);
+  }
 
   add(chunk: Uint8Array): void {
     let start = 0;
@@ -145,29 +157,46 @@ function headerIn(header: unknown): Header {
   return { inUse, chain };
 }
 
-/** Builds a canonical value from its triples. */
+/** Builds a canonical value from its triples. It shares with `known` whatever is equal and at the same place. */
 class TreeBuilder {
-  readonly #roots: Json[] = [];
-  /** The objects and arrays that may still get children. The one at index n receives the triples of depth n. */
-  readonly #open: (Json[] | Record<string, Json>)[] = [this.#roots];
+  /** Receives the root. */
+  readonly #top: ArrayBuilder;
+  /** The objects and arrays that may still get children. The one at index n has the depth n. */
+  readonly #open: { readonly key: string; readonly builder: ArrayBuilder | ObjectBuilder }[] = [];
 
-  add(depth: unknown, key: unknown, value: Json): void {
-    const parent = typeof depth === "number" ? this.#open[depth] : undefined;
-    if (parent === undefined) throw unreadable(MALFORMED);
-    while (this.#open.at(-1) !== parent) Object.freeze(this.#open.pop());
-    const isParent = typeof value === "object" && value !== null;
-    const child = isParent ? (Array.isArray(value) ? [] : Object.create(null)) : value;
-    if (Array.isArray(parent)) parent.push(child);
-    else if (typeof key === "string") parent[key] = child;
-    else throw unreadable(MALFORMED);
-    if (isParent) this.#open.push(child);
+  constructor(known: Json) {
+    this.#top = new ArrayBuilder([known]);
+  }
+
+  add(depth: unknown, givenKey: unknown, value: Json): void {
+    if (typeof depth !== "number") throw unreadable(MALFORMED);
+    this.#closeFrom(depth);
+    const parent = this.#innermost;
+    const lacksKey = parent instanceof ObjectBuilder && typeof givenKey !== "string";
+    if (depth !== this.#open.length || lacksKey) throw unreadable(MALFORMED);
+    const key = typeof givenKey === "string" ? givenKey : "";
+    if (typeof value !== "object" || value === null) return parent.add(key, value);
+    const known = parent.knownChild(key);
+    this.#open.push({ key, builder: isJsonArray(value) ? new ArrayBuilder(known) : new ObjectBuilder(known) });
   }
 
   finish(): Json {
-    for (const parent of this.#open) Object.freeze(parent);
-    const [root] = this.#roots;
-    if (this.#roots.length !== 1 || typeof root !== "object" || root === null) throw unreadable(MALFORMED);
+    this.#closeFrom(0);
+    const [root, second] = this.#top.finish();
+    if (second !== undefined || typeof root !== "object" || root === null) throw unreadable(MALFORMED);
     return root;
+  }
+
+  get #innermost(): ArrayBuilder | ObjectBuilder {
+    return this.#open.at(-1)?.builder ?? this.#top;
+  }
+
+  #closeFrom(depth: number): void {
+    while (this.#open.length > depth) {
+      const closed = this.#open.pop();
+      if (closed === undefined) throw unreadable(MALFORMED);
+      this.#innermost.add(closed.key, closed.builder.finish());
+    }
   }
 }
 

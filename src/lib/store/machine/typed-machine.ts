@@ -177,7 +177,7 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
   }
 
   async restore(chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<void> {
-    const { state, inUse, chain } = await readSnapshot(chunks);
+    const { state, inUse, chain } = await readSnapshot(chunks, this.state);
     this.#chain = new OutcomeChain(state, chain);
     this.#digest = null;
     this.#setInUse(inUse);

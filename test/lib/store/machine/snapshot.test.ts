@@ -49,24 +49,58 @@ test("any state is restored as it was, however the chunks are cut", async () => 
 });
 
 test("a handler cannot tell a state that was built from the log from one that was restored from a snapshot", async () => {
-  const { commands, queries, machine } = local(
-    defineMachine({
-      initial: (): Record<string, unknown> => ({ a: { n: 1 } }),
-      commands: { change: (state) => void Object.assign(state, { b: state.a, gone: undefined, zero: -0, fresh: {} }) },
-      queries: {
-        inspect: (state) => [
-          state.a === state.b,
-          "gone" in state,
-          Object.is(state.zero, -0),
-          "toString" in Object(state.fresh),
-        ],
-      },
-    }),
-  );
+  const definition = defineMachine({
+    initial: (): Record<string, unknown> => ({ a: { n: 1 } }),
+    commands: { change: (state) => void Object.assign(state, { b: state.a, gone: undefined, zero: -0, fresh: {} }) },
+    queries: {
+      inspect: (state) => [
+        state.a === state.b,
+        "gone" in state,
+        Object.is(state.zero, -0),
+        "toString" in Object(state.fresh),
+      ],
+    },
+  });
+  const { commands, queries, machine } = local(definition);
   await commands.change();
-  const replayed = await queries.inspect();
-  await machine.restore(machine.snapshot());
-  expect(replayed).toEqual(await queries.inspect());
+  const restored = local(definition);
+  await restored.machine.restore(machine.snapshot());
+  expect(await queries.inspect()).toEqual(await restored.queries.inspect());
+});
+
+test("a snapshot gives the same state whatever the reader knows, and shares the parts that are equal", async () => {
+  // The values are small, so that the two are often alike.
+  const { value } = fc.letrec((tie) => ({
+    value: fc.oneof(
+      { maxDepth: 2 },
+      fc.constantFrom(0, "0", null),
+      fc.array(tie("value"), { maxLength: 2 }),
+      fc.dictionary(fc.constantFrom("a", "__proto__", "0"), tie("value"), { maxKeys: 3 }),
+    ),
+  }));
+  const property = fc.asyncProperty(fc.array(fc.tuple(value, value), { minLength: 1 }), async (pairs) => {
+    const known = canonicalJson(
+      "state",
+      pairs.map(([one]) => one),
+    );
+    const state = canonicalJson(
+      "state",
+      pairs.map(([one, other], at) => (at % 3 === 2 ? one : other)),
+    );
+    const restored = (await readSnapshot(writeSnapshot({ state, inUse: [], chain: null }), known)).state;
+    expect(described(restored)).toEqual(described(state));
+    for (const at of pairs.keys())
+      expect(restored[at] === known[at]).toBe(JSON.stringify(state[at]) === JSON.stringify(known[at]));
+  });
+  await fc.assert(property, { numRuns: 300 });
+});
+
+test("a node that restores a snapshot keeps the objects that it has already", async () => {
+  const { machine } = local(defineMachine({ initial: () => ({ left: { tea: 3 }, log: [] }), commands: {} }));
+  const { left } = machine.state;
+  await machine.restore([Buffer.from(FIXTURE)]);
+  expect(machine.state).toEqual({ left: { tea: 3 }, log: ["é"] });
+  expect(machine.state.left).toBe(left);
 });
 
 test("the snapshot of a large state is split into chunks of bounded size, which later commands do not affect", async () => {
@@ -89,6 +123,7 @@ test.each([
   ["lacks its end", FIXTURE.replace("null\n", ""), /ends early/],
   ["goes on after its end", `${FIXTURE}[]`, /after its end/],
   ["skips a level", FIXTURE.replace('2,"tea"', '3,"tea"'), /malformed/],
+  ["has a negative level", FIXTURE.replace('2,"tea"', '-1,"tea"'), /malformed/],
   ["lacks a key", FIXTURE.replace('"tea"', "null"), /malformed/],
   ["has two roots", FIXTURE.replace('1,"log"', "0,null"), /malformed/],
 ])("restoring a snapshot that %s fails, and leaves the state unchanged", async (_, text, reason) => {
