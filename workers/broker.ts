@@ -7,29 +7,29 @@ import type {
   BrokerMessage,
   BrokerRequest,
   BrokerWorkerData,
-  LineDelays,
+  LineFaults,
   LineMessage,
 } from "../src/lab/broker/protocol.ts";
 import { type Broker, startBroker } from "../src/lab/broker/server.ts";
 import { FreezeCell } from "../src/lab/cluster/freeze-cell.ts";
 import { isGraftError } from "../src/lib/errors.ts";
 
-function serveLines(broker: Broker, first: LineDelays, port: MessagePort): void {
+function serveLines(broker: Broker, first: LineFaults, port: MessagePort): void {
   const emit = (message: LineMessage): void => port.postMessage(message);
-  broker.setDelays(first);
+  broker.setFaults(first);
   broker.onName = (name) => emit({ type: "connected", name });
-  port.on("message", (delays: LineDelays) => {
-    broker.setDelays(delays);
-    emit({ type: "delaysSet" });
+  port.on("message", (faults: LineFaults) => {
+    broker.setFaults(faults);
+    emit({ type: "faultsSet" });
   });
   port.unref();
 }
 
-async function run({ control: port, options, freeze, lines }: BrokerWorkerData): Promise<void> {
+async function run({ control: port, options, freeze, lines, sites }: BrokerWorkerData): Promise<void> {
   const emit = (message: BrokerMessage): void => port.postMessage(message);
   try {
-    const broker = await startBroker(options);
-    if (lines !== undefined) serveLines(broker, lines.delays, lines.port);
+    const broker = await startBroker(options, sites);
+    if (lines !== undefined) serveLines(broker, lines.faults, lines.port);
     const freezeCell = freeze === undefined ? null : new FreezeCell(freeze);
     // The listener is registered before "ready" is sent. Once the port is closed, nothing keeps the worker alive.
     port.on("message", async ({ type }: BrokerRequest) => {
@@ -37,7 +37,7 @@ async function run({ control: port, options, freeze, lines }: BrokerWorkerData):
       await broker.close();
       port.close();
     });
-    emit({ type: "ready", url: broker.url, port: broker.port });
+    emit({ type: "ready", url: broker.url, port: broker.port, sitePorts: broker.sitePorts });
   } catch (error) {
     if (!isGraftError(error)) throw error;
     const { code, message, values } = error;

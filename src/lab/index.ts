@@ -9,6 +9,7 @@ export { type ChaosLevel, type ChaosOptions, runChaos } from "./chaos/run-chaos.
 export type { ClusterClient } from "./cluster/clients/cluster-client.ts";
 export { type Cluster, startCluster } from "./cluster/cluster.ts";
 export type { ClockFaultOptions, ClusterNode, DiskFaultKind, NodeLog } from "./cluster/cluster-node.ts";
+export type { ClusterSite } from "./cluster/cluster-sites.ts";
 export type { ClusterEvent } from "./cluster/events.ts";
 export type { BrokerFaults, Duration, FaultOptions, LinkFaults } from "./cluster/faults/fault-api.ts";
 export type { ClusterOptions, RestartOptions } from "./cluster/options.ts";

@@ -491,10 +491,12 @@ export const PUBLIC_API = {
     expire: [],
     failNextWrite: [strict({ executed: flag(true) })],
   },
+  ClusterSite: { access: [], isolate: [tolerating(duration, "object", "bareObject")] },
   BrokerFaults: { stop: [lifetime, faultOptions], pause: [lifetime, faultOptions], restart: [lifetime] },
   Cluster: {
     node: [nodeId],
     client: [text("worker")],
+    site: [only("eu")],
     why: [],
     waitForLeader: [tolerating(absent(record({ timeoutMs: absent(number()) })), "number")],
     waitForSync: [tolerating(absent(record({ timeoutMs: absent(number()) })), "number")],

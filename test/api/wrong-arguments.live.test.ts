@@ -49,7 +49,7 @@ beforeEach(async () => {
   // The cluster gets a key, because the fault that corrupts messages is refused on a cluster without one.
   const clusterKeyFile = join(folder, "cluster.key");
   writeFileSync(clusterKeyFile, "ab".repeat(32), { mode: 0o600 });
-  const cluster = await kept(graft.startCluster({ size: 1, clusterKeyFile, ...quiet }));
+  const cluster = await kept(graft.startCluster({ sites: { eu: 1 }, clusterKeyFile, ...quiet }));
   const servers = (await cluster.access()).nats.servers.join(",");
   // A function that reads its servers from NATS_URL must connect to this test's broker.
   vi.stubEnv("NATS_URL", servers);
@@ -85,6 +85,7 @@ beforeEach(async () => {
     LinkFaults: cluster.link("n1", null),
     ClusterNode: cluster.node("n1"),
     ClusterClient: cluster.client("worker"),
+    ClusterSite: (await kept(graft.startCluster({ sites: { eu: 1, us: 1 }, ...quiet }))).site("eu"),
     BrokerFaults: cluster.broker,
     Cluster: cluster,
   };

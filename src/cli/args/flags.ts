@@ -47,6 +47,8 @@ const { electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs } = DEFAULT_TIMI
  */
 export const FLAGS: readonly Flag[] = [
   { name: "size", value: "N", default: "3", synonyms: ["nodes", "replicas"] },
+  { name: "sites", value: "SITE=N,...", default: null, synonyms: ["regions", "zones"] },
+  { name: "rtt", value: "TIME", default: "0ms" },
   { name: "name", value: "NAME", default: "graft", synonyms: NAME_SYNONYMS },
   { name: "nats", value: "URL[,URL]", default: null, synonyms: NATS_SYNONYMS },
   ...NATS_FLAGS,

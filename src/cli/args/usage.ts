@@ -93,7 +93,7 @@ export const usageError = (text: Text): UsageError =>
   new UsageError({ type: "other", describe: (translate) => translateText(translate, text) });
 
 /** Shortens the user's text, so that a file pasted by mistake does not fill the screen, and hides the secrets in it. */
-const typed = (text: string): string => clipText(printable(String(shownValue("argument", text))), 200);
+export const typed = (text: string): string => clipText(printable(String(shownValue("argument", text))), 200);
 
 /** Describes the values that the option accepts. */
 export const allowedText = (translate: Translate, option: string, flags: readonly Flag[] = []): string =>

@@ -5,6 +5,7 @@
  * subscriptions and receives nothing, and its remaining input is ignored, even within the same packet.
  */
 
+import type { Place } from "../faults/routes.ts";
 import type { ClientSocket } from "./client-socket.ts";
 import { isProtected, type Traffic } from "./disconnect-events.ts";
 import { type CloseReason, ERROR_TEXTS, publishViolation } from "./error-texts.ts";
@@ -48,6 +49,8 @@ export class Client implements Receiver, OperationHandlers {
   connect: ConnectFields = BEFORE_CONNECT;
   /** Whether the client has sent CONNECT. */
   introduced = false;
+  /** The site of the port on which the client has connected, and the name in its CONNECT. */
+  place: Place;
   readonly #deps: BrokerClientDeps;
   readonly #socket: ClientSocket;
   readonly #parser: Parser;
@@ -58,8 +61,9 @@ export class Client implements Receiver, OperationHandlers {
   #pingsOut = 0;
   readonly #keepAlive: NodeJS.Timeout;
 
-  constructor(id: number, host: string, socket: ClientSocket, deps: BrokerClientDeps) {
+  constructor(id: number, host: string, socket: ClientSocket, deps: BrokerClientDeps, site: string | null = null) {
     this.id = id;
+    this.place = { host: "", site };
     this.host = host;
     this.#socket = socket;
     this.#deps = deps;
@@ -106,7 +110,10 @@ export class Client implements Receiver, OperationHandlers {
     const connect = readConnect(json, this.connect);
     if (connect === null) return this.onProblem("parserError");
     this.connect = connect;
-    if (!this.introduced) this.#deps.clientConnected(this);
+    if (!this.introduced) {
+      this.place = { ...this.place, host: connect.name };
+      this.#deps.clientConnected(this);
+    }
     this.introduced = true;
     if (connect.noResponders && !connect.headers) {
       return this.end("No Responders Requires Headers", ERROR_TEXTS.noRespondersNeedsHeaders);
@@ -128,7 +135,8 @@ export class Client implements Receiver, OperationHandlers {
     if (!known && !this.#maySubscribe(subject)) return this.#error(ERROR_TEXTS.tooManySubscriptions);
     // If the sid is already in use, its first subscription stays.
     if (!known) {
-      const subscription = { receiver: this, subject, queue, sid, delivered: 0, max: 0, active: true };
+      const lifetime = this.#deps.router.routes.begin(this.place);
+      const subscription = { receiver: this, subject, queue, sid, delivered: 0, max: 0, active: true, lifetime };
       this.#subscriptions.set(sid, subscription);
       this.#tokens += tokensOf(subject);
       this.#deps.router.add(subscription);
@@ -156,7 +164,7 @@ export class Client implements Receiver, OperationHandlers {
       return this.#error(publishViolation(publication.subject));
     }
     this.#ok();
-    const taken = this.#deps.router.publish(publication, this);
+    const taken = this.#deps.router.publish(publication, this, this.place);
     if (!taken && publication.reply !== "" && this.connect.noResponders) this.#noResponders(publication.reply);
   }
 
@@ -227,6 +235,7 @@ export class Client implements Receiver, OperationHandlers {
     clearInterval(this.#keepAlive);
     this.#parser.stop();
     for (const subscription of [...this.#subscriptions.values()]) this.#deps.router.remove(subscription);
+    this.#deps.router.routes.discard(this);
     this.#deps.clientEnded(this, reason);
   }
 

@@ -7,6 +7,8 @@
  */
 import type { MessagePort } from "node:worker_threads";
 import type { ErrorCode, ErrorValues } from "../../lib/errors.ts";
+import type { Partition } from "../faults/routes.ts";
+import type { SiteLayout } from "../faults/sites.ts";
 import type { BrokerSettings } from "./options.ts";
 
 export interface BrokerWorkerData {
@@ -15,19 +17,35 @@ export interface BrokerWorkerData {
   readonly control: MessagePort;
   /** The shared cell that freezes the thread. Without it, the thread cannot be frozen. */
   readonly freeze?: SharedArrayBuffer;
-  /** The first delays, and the port on which the worker receives later ones and sends `LineMessage`s. */
-  readonly lines?: { readonly delays: LineDelays; readonly port: MessagePort };
+  /** The first faults, and the port on which the worker receives later ones and sends `LineMessage`s. */
+  readonly lines?: { readonly faults: LineFaults; readonly port: MessagePort };
+  readonly sites?: BrokerSites | null;
+}
+
+/** The loopback port of each site. */
+export type SitePorts = ReadonlyMap<string, number>;
+
+export interface BrokerSites {
+  readonly layout: SiteLayout;
+  /** A site that is missing here gets a free port. */
+  readonly ports: SitePorts;
+}
+
+export interface LineFaults {
+  readonly delays: LineDelays;
+  /** A host is the name of a connection. */
+  readonly partitions: readonly Partition[];
 }
 
 /** The delay in each direction, by the name of a connection. Infinity stands for a silent line. */
-export type LineDelays = ReadonlyMap<string, number>;
+type LineDelays = ReadonlyMap<string, number>;
 
-export type LineMessage = { readonly type: "connected"; readonly name: string } | { readonly type: "delaysSet" };
+export type LineMessage = { readonly type: "connected"; readonly name: string } | { readonly type: "faultsSet" };
 
 export type BrokerRequest = { readonly type: "close" | "freeze" };
 
 export type BrokerMessage =
-  | { readonly type: "ready"; readonly url: string; readonly port: number }
+  | { readonly type: "ready"; readonly url: string; readonly port: number; readonly sitePorts: SitePorts }
   | { readonly type: "freezing" }
   | {
       readonly type: "failed";

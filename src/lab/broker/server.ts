@@ -8,6 +8,9 @@
  * loop. Each socket with output writes once at the end of the turn. There is no authentication, so any process that can
  * reach the loopback interface can connect.
  *
+ * With sites, the broker plays one server for each, on a port of its own (`routes.ts`). A client of the main port
+ * stands in no site.
+ *
  * These differences from nats-server are intended:
  * - A line that cannot be parsed gets an -ERR before the connection closes, and that error arrives even if the
  *   client is still sending.
@@ -18,6 +21,7 @@
  */
 import { createServer, type Server, type Socket } from "node:net";
 import { invalidOption } from "../../lib/errors.ts";
+import { siteNamesOf } from "../faults/sites.ts";
 import { type BrokerClientDeps, Client } from "./client.ts";
 import { ClientSocket } from "./client-socket.ts";
 import { DISCONNECT_SUBJECTS, disconnectEvent } from "./disconnect-events.ts";
@@ -25,20 +29,27 @@ import { EndOfTurn } from "./end-of-turn.ts";
 import { type CloseReason, ERROR_TEXTS } from "./error-texts.ts";
 import { infoLine, newServerId, type ServerInfo } from "./info.ts";
 import { type BrokerOptions, type ResolvedOptions, resolveOptions } from "./options.ts";
-import type { LineDelays } from "./protocol.ts";
+import type { BrokerSites, LineFaults, SitePorts } from "./protocol.ts";
 import { Router } from "./router.ts";
 import { type BrokerStats, newCounters } from "./stats.ts";
 
 const HOST = "127.0.0.1";
 
+interface Listener {
+  readonly server: Server;
+  readonly port: number;
+  readonly site: string | null;
+}
+
 export interface Broker {
   /** The address, as `nats://127.0.0.1:port`. */
   readonly url: string;
   readonly port: number;
+  readonly sitePorts: SitePorts;
   readonly serverId: string;
   stats(): BrokerStats;
-  /** Slows the present and future connections of these names, and no others. */
-  setDelays(delays: LineDelays): void;
+  /** Replaces the faults of the lines. They hit the present and future connections of the names in them. */
+  setFaults(faults: LineFaults): void;
   /** Receives the name of each new connection, before the client learns that it is connected. */
   onName: (name: string) => void;
   /** Ends every connection and frees the port. It publishes no disconnect events, because no subscriber remains. */
@@ -49,14 +60,24 @@ export interface Broker {
  * Starts the broker, and resolves once clients can connect.
  * @throws GraftError INVALID_OPTION if an option is out of range or the port is in use.
  */
-export async function startBroker(options: BrokerOptions = {}): Promise<Broker> {
+export async function startBroker(options: BrokerOptions = {}, sites: BrokerSites | null = null): Promise<Broker> {
   const resolved = resolveOptions(options);
-  const server = createServer({ noDelay: true });
-  const port = await listen(server, resolved.port);
-  return new RunningBroker(server, port, resolved);
+  const main = await listen(resolved.port, null);
+  const ofSites: Listener[] = [];
+  try {
+    for (const site of siteNamesOf(sites?.layout ?? null))
+      ofSites.push(await listen(sites?.ports.get(site) ?? 0, site));
+  } catch (error) {
+    for (const { server } of [main, ...ofSites]) server.close();
+    throw error;
+  }
+  const broker = new RunningBroker(main, ofSites, resolved);
+  if (sites !== null) broker.router.routes.setSites(sites.layout);
+  return broker;
 }
 
-function listen(server: Server, port: number): Promise<number> {
+function listen(port: number, site: string | null): Promise<Listener> {
+  const server = createServer({ noDelay: true });
   return new Promise((resolve, reject) => {
     server.once("error", (cause: Error) => {
       const error = invalidOption("port", port, "a free port");
@@ -66,7 +87,7 @@ function listen(server: Server, port: number): Promise<number> {
     server.listen(port, HOST, () => {
       server.removeAllListeners("error");
       const address = server.address();
-      resolve(typeof address === "object" && address !== null ? address.port : port);
+      resolve({ server, site, port: typeof address === "object" && address !== null ? address.port : port });
     });
   });
 }
@@ -74,29 +95,37 @@ function listen(server: Server, port: number): Promise<number> {
 class RunningBroker implements Broker, BrokerClientDeps {
   readonly url: string;
   readonly port: number;
+  readonly sitePorts = new Map<string, number>();
   readonly options: ResolvedOptions;
   readonly router: Router;
   readonly counters = newCounters();
-  readonly #server: Server;
+  readonly #listeners: readonly Listener[];
   readonly #info: ServerInfo;
   readonly #turn = new EndOfTurn();
   readonly #clients = new Set<Client>();
   onName: (name: string) => void = () => {};
-  #delays: LineDelays = new Map();
+  #delays: LineFaults["delays"] = new Map();
   #nextClientId = 1;
   #eventSequence = 0;
   #pendingBytes = 0;
   #closing: Promise<void> | null = null;
 
-  constructor(server: Server, port: number, options: ResolvedOptions) {
+  constructor(main: Listener, ofSites: readonly Listener[], options: ResolvedOptions) {
     const id = newServerId();
-    this.#server = server;
+    const { port } = main;
+    this.#listeners = [main, ...ofSites];
     this.port = port;
     this.url = `nats://${HOST}:${port}`;
     this.options = options;
     this.router = new Router(options.matchCacheEntriesMax, options.chooseMember);
     this.#info = { id, name: options.serverName ?? id, host: HOST, port, payloadBytesMax: options.payloadBytesMax };
-    server.on("connection", (socket) => this.#accept(socket));
+    for (const listener of this.#listeners) this.#serve(listener);
+  }
+
+  #serve(listener: Listener): void {
+    const { server, site, port } = listener;
+    if (site !== null) this.sitePorts.set(site, port);
+    server.on("connection", (socket) => this.#accept(socket, listener));
     // A failed accept, for example for lack of file descriptors, loses that connection but must not stop the broker.
     server.on("error", () => {});
   }
@@ -120,13 +149,15 @@ class RunningBroker implements Broker, BrokerClientDeps {
 
   close(): Promise<void> {
     this.#closing ??= new Promise((resolve) => {
-      this.#server.close(() => resolve());
+      let open = this.#listeners.length;
+      for (const { server } of this.#listeners) server.close(() => --open === 0 && resolve());
       for (const client of [...this.#clients]) client.end("Server Shutdown", null);
     });
     return this.#closing;
   }
 
-  setDelays(delays: LineDelays): void {
+  setFaults({ delays, partitions }: LineFaults): void {
+    this.router.routes.setPartitions(partitions);
     this.#delays = delays;
     for (const client of [...this.#clients]) client.setDelay(delays.get(client.connect.name) ?? 0);
   }
@@ -142,7 +173,7 @@ class RunningBroker implements Broker, BrokerClientDeps {
     if (this.#closing === null && client.introduced) this.#announceEnd(client, reason);
   }
 
-  #accept(socket: Socket): void {
+  #accept(socket: Socket, { port, site }: Listener): void {
     const id = this.#nextClientId++;
     const host = socket.remoteAddress ?? HOST;
     const link: ClientSocket = new ClientSocket(socket, this.#turn, {
@@ -150,10 +181,10 @@ class RunningBroker implements Broker, BrokerClientDeps {
       onLost: (reason) => client.drop(reason),
       onPending: (changeBytes) => this.#pendingChanged(client, changeBytes),
     });
-    const client: Client = new Client(id, host, link, this);
+    const client: Client = new Client(id, host, link, this, site);
     this.counters.accepted++;
     this.#clients.add(client);
-    link.addText(infoLine(this.#info, id, host));
+    link.addText(infoLine({ ...this.#info, port }, id, host));
     if (this.#clients.size > this.options.connectionsMax) {
       client.end("Maximum Connections Exceeded", ERROR_TEXTS.tooManyConnections);
     }
@@ -185,6 +216,7 @@ class RunningBroker implements Broker, BrokerClientDeps {
       this.router.publish(
         { subject, reply: "", headerBytes: 0, hasHeaders: false, bytes, start: 0, end: bytes.length },
         null,
+        client.place,
       );
     }
   }

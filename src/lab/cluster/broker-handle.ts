@@ -11,7 +11,8 @@ import { startWorker } from "../../lib/node/worker/start-worker.ts";
 import { withPreloads } from "../../lib/node/worker/thread-flags.ts";
 import { within } from "../../lib/platform/deadline.ts";
 import { type NatsServer, startNatsServer } from "../broker/nats-server.ts";
-import type { BrokerMessage, BrokerRequest, BrokerWorkerData } from "../broker/protocol.ts";
+import type { BrokerMessage, BrokerRequest, BrokerSites, BrokerWorkerData, SitePorts } from "../broker/protocol.ts";
+import type { SiteLayout } from "../faults/sites.ts";
 import { BrokerLines } from "./clients/broker-lines.ts";
 import type { FaultyBroker } from "./faults/faulty-cluster.ts";
 import { FreezeCell, newFreezeBuffer } from "./freeze-cell.ts";
@@ -21,6 +22,8 @@ import { SerialQueue } from "./serial-queue.ts";
 export interface BrokerHandle {
   /** Addresses for the `nats` client. */
   readonly servers: readonly string[];
+  /** The ports of the sites, which stay the same when the broker restarts. */
+  readonly sitePorts: SitePorts;
   /** Null for external servers, into which no fault can be injected. */
   readonly faults: FaultyBroker | null;
   close(): Promise<void>;
@@ -35,6 +38,7 @@ const TRY_AGAIN_MS = 50;
 
 const usingServers = (servers: readonly string[]): BrokerHandle => ({
   servers,
+  sitePorts: new Map(),
   faults: null,
   close: async () => undefined,
   kill: () => undefined,
@@ -46,6 +50,7 @@ export type OnBrokerDied = (reason: string) => void;
 export interface RunningBroker {
   readonly url: string;
   readonly port: number;
+  readonly sitePorts?: SitePorts;
   /** Resolves to the reason once the broker has exited, whatever ended it. */
   readonly ended: Promise<string>;
   freeze(forMs: number | null): Promise<void>;
@@ -70,12 +75,16 @@ function threadFailed(cause: unknown): GraftError {
   return new GraftError("BROKER_FAILED", message, values, { cause });
 }
 
-async function startEmbedded(port: number, brokerLines: BrokerLines): Promise<RunningBroker> {
+async function startEmbedded(
+  port: number,
+  brokerLines: BrokerLines,
+  sites: BrokerSites | null,
+): Promise<RunningBroker> {
   const freeze = newFreezeBuffer();
   const cell = new FreezeCell(freeze);
   const lines = brokerLines.attach();
   const { port1: control, port2 } = new MessageChannel();
-  const workerData: BrokerWorkerData = { options: { port }, control: port2, freeze, lines };
+  const workerData: BrokerWorkerData = { options: { port }, control: port2, freeze, lines, sites };
   const hasStarted = threadStarts();
   const worker = startWorker("broker.cjs", { workerData, transferList: [port2, lines.port], name: "broker" });
   const ended = endOf(worker);
@@ -92,6 +101,7 @@ async function startEmbedded(port: number, brokerLines: BrokerLines): Promise<Ru
   return {
     url: message.url,
     port: message.port,
+    sitePorts: message.sitePorts,
     ended: ended.then(reasonOf),
     async freeze(forMs) {
       const isFrozen = cell.isFrozen;
@@ -165,7 +175,8 @@ function signal({ pid }: NatsServer, name: "SIGSTOP" | "SIGCONT"): void {
 /** A broker that can be stopped, frozen and restarted on the same port. */
 export class ManagedBroker implements BrokerHandle, FaultyBroker {
   readonly servers: readonly string[];
-  readonly #start: (port: number) => Promise<RunningBroker>;
+  readonly sitePorts: SitePorts;
+  readonly #start: (port: number, sitePorts: SitePorts) => Promise<RunningBroker>;
   readonly #port: number;
   readonly #onDied: OnBrokerDied;
   /** Null while the broker is stopped. */
@@ -174,12 +185,17 @@ export class ManagedBroker implements BrokerHandle, FaultyBroker {
   readonly #queue = new SerialQueue();
   #isClosed = false;
 
-  constructor(start: (port: number) => Promise<RunningBroker>, running: RunningBroker, onDied: OnBrokerDied) {
+  constructor(
+    start: (port: number, sitePorts: SitePorts) => Promise<RunningBroker>,
+    running: RunningBroker,
+    onDied: OnBrokerDied,
+  ) {
     this.#start = start;
     this.#onDied = onDied;
     this.#running = this.#watched(running);
     this.#port = running.port;
     this.servers = [running.url];
+    this.sitePorts = running.sitePorts ?? new Map();
   }
 
   get faults(): FaultyBroker {
@@ -244,7 +260,7 @@ export class ManagedBroker implements BrokerHandle, FaultyBroker {
   async #startAgain(): Promise<RunningBroker> {
     for (let tries = 1; ; tries += 1) {
       try {
-        return await this.#start(this.#port);
+        return await this.#start(this.#port, this.sitePorts);
       } catch (error) {
         if (tries === START_TRIES || this.#isClosed) throw error;
       }
@@ -265,8 +281,15 @@ export async function openBroker(
   onDied: OnBrokerDied = () => undefined,
   port = 0,
   lines = new BrokerLines(),
+  layout: SiteLayout | null = null,
 ): Promise<BrokerHandle> {
   if (servers.length > 0) return usingServers(servers);
-  const start = broker === "embedded" ? (at: number) => startEmbedded(at, lines) : startReal;
-  return new ManagedBroker(start, await start(port), onDied);
+  const start = (at: number, ports: SitePorts): Promise<RunningBroker> =>
+    broker === "embedded" ? startEmbedded(at, lines, layout && { layout, ports }) : startReal(at);
+  return new ManagedBroker(start, await start(port, new Map()), onDied);
+}
+
+/** Returns the addresses at which a node or a client stands in `site`, or in no site. */
+export function serversAt({ servers, sitePorts }: BrokerHandle, site: string | null): readonly string[] {
+  return site === null ? servers : [`nats://127.0.0.1:${sitePorts.get(site)}`];
 }

@@ -11,7 +11,6 @@ import { type ConnectOptions, connectWith } from "../../lib/client/connect.ts";
 import { Graft, graftDepsOver } from "../../lib/client/graft.ts";
 import { checkFunction } from "../../lib/client/values/arguments.ts";
 import { GraftError, invalidOption } from "../../lib/errors.ts";
-import type { NatsAccess } from "../../lib/nats/security.ts";
 import { preferencesOf } from "../../lib/node/options.ts";
 import { toStderr } from "../../lib/node/stderr-log.ts";
 import type { WorkerExit } from "../../lib/node/worker/node-worker.ts";
@@ -25,16 +24,19 @@ import { closedForCaller } from "../../lib/platform/running-jobs.ts";
 import { checkAbortSignals } from "../../lib/platform/signals.ts";
 import { checkOptionNames, warnOfIgnored } from "../../lib/platform/unknown-options.ts";
 import type { Cause } from "../../lib/raft/core/effect.ts";
-import type { Index, NodeId, Timing } from "../../lib/raft/core/types.ts";
+import type { Index, NodeId } from "../../lib/raft/core/types.ts";
 import type { ActiveFault, InjectOptions } from "../faults/active-fault.ts";
 import type { Fault } from "../faults/fault.ts";
+import { sidesIsolating } from "../faults/sites.ts";
 import { faultText } from "../faults/write-fault.ts";
-import { type BrokerHandle, openBroker } from "./broker-handle.ts";
+import type { ClusterAccess } from "./access.ts";
+import { type BrokerHandle, openBroker, serversAt } from "./broker-handle.ts";
 import { ClusterClient } from "./clients/cluster-client.ts";
 import { ClusterClients } from "./clients/cluster-clients.ts";
 import { OwnedClients } from "./clients/owned-clients.ts";
 import { ClusterNode } from "./cluster-node.ts";
 import { ClusterNodes, firstIds } from "./cluster-nodes.ts";
+import { ClusterSite, ClusterSites } from "./cluster-sites.ts";
 import { type DataFolder, openDataFolder } from "./data-folder.ts";
 import type { ClusterEvent } from "./events.ts";
 import {
@@ -60,22 +62,11 @@ import { RunTimeline } from "./text/run-timeline.ts";
 import { ClusterWaits } from "./waits.ts";
 import { WorkerMonitor } from "./worker-monitor.ts";
 
+export type { ClusterAccess } from "./access.ts";
 export type { ClusterOptions } from "./options.ts";
 
 /** A healthy node returns its report within this time. */
 const REPORT_MS = 500;
-
-export interface ClusterAccess {
-  readonly nats: NatsAccess & { readonly servers: readonly string[] };
-  /** Null if frames are not signed. */
-  readonly clusterKeyFile: string | null;
-  readonly timing: Timing;
-  /**
-   * The URL of the state machine module, or null for the key-value store. Key-value commands may stop a node that
-   * runs another state machine.
-   */
-  readonly stateMachine: string | null;
-}
 
 /**
  * A cluster whose nodes run in worker threads of this process. `startCluster` creates one.
@@ -91,6 +82,7 @@ export class Cluster {
   readonly #data: DataFolder;
   readonly #broker: Promise<BrokerHandle>;
   readonly #nodes: ClusterNodes;
+  readonly #sites: ClusterSites;
   readonly #leaders = new LeaderWatch();
   readonly #monitor: WorkerMonitor;
   readonly #clients = new OwnedClients();
@@ -113,6 +105,7 @@ export class Cluster {
     this.name = options.name;
     this.#options = options;
     this.#data = data;
+    this.#sites = new ClusterSites(options.layout);
     const emit = this.#emit;
     const nodes = new ClusterNodes((id) => this.#make(id));
     this.#nodes = nodes;
@@ -120,7 +113,14 @@ export class Cluster {
     const onBrokerDied = (reason: string): void => emit({ type: "brokerDied", reason });
     const clients = new ClusterClients(options, this.#ending.signal);
     this.#namedClients = clients;
-    this.#broker = openBroker(options.nats, options.broker, onBrokerDied, options.port, clients.brokerLines);
+    this.#broker = openBroker(
+      options.nats,
+      options.broker,
+      onBrokerDied,
+      options.port,
+      clients.brokerLines,
+      options.layout,
+    );
     this.#broker.catch(() => undefined);
     const faults = new FaultInjector(faultyCluster(this, data, this.#broker, options, emit, clients));
     this.#faults = faults;
@@ -156,6 +156,31 @@ export class Cluster {
    */
   node(id: NodeId): ClusterNode {
     return this.#nodes.get(id);
+  }
+
+  /**
+   * Returns the handle of a site.
+   * @throws GraftError INVALID_OPTION, with the names that exist
+   * @example await cluster.site("eu").isolate();
+   */
+  site(name: string): ClusterSite {
+    const sites = this.#sites;
+    sites.check(name);
+    return new ClusterSite(name, {
+      nodeIds: () => this.nodeIds.filter((id) => sites.of(id) === name),
+      access: () => this.#accessAt(name),
+      isolate: (options) => this.inject({ type: "partition", sides: sidesIsolating([name], sites.names) }, options),
+    });
+  }
+
+  /** @internal */
+  get siteNames(): readonly string[] {
+    return this.#sites.names;
+  }
+
+  /** All nodes, each with its site if the cluster has sites. @internal */
+  get nodeSites(): ReadonlyMap<NodeId, string | null> {
+    return new Map(this.nodeIds.map((id) => [id, this.#sites.of(id)]));
   }
 
   /**
@@ -282,13 +307,18 @@ export class Cluster {
   }
 
   /**
-   * Adds a node with an empty folder and the next unused id. Resolves to that id once the node votes.
-   * @throws GraftError CHANGE_UNDER_WAY, TIMED_OUT (no leader) or INVALID_OPTION (99 nodes already) if nothing was
-   * changed; UNCERTAIN if the node runs and may still become a voter
+   * Adds a node with an empty folder and the next unused id. Resolves to that id once the node votes. In a cluster
+   * with sites, the node joins `site`, or else the first of the sites that have the fewest nodes.
+   * @throws GraftError CHANGE_UNDER_WAY, TIMED_OUT (no leader) or INVALID_OPTION (99 nodes already, or an unknown
+   * site) if nothing was changed; UNCERTAIN if the node runs and may still become a voter
    * @example const id = await cluster.add(); // "n4"
    */
-  add(): Promise<NodeId> {
-    return this.#membership.add();
+  async add(options?: { readonly site?: string }): Promise<NodeId> {
+    const given = optionalOptions("options", options, "an object with site");
+    checkOptionNames("add", given, ["site"]);
+    const { site } = given;
+    if (site !== undefined) this.#sites.check(site);
+    return this.#membership.add((id) => this.#sites.place(id, site, this.nodeIds));
   }
 
   /**
@@ -358,8 +388,10 @@ export class Cluster {
   }
 
   /**
-   * Drops all messages between nodes on different sides, for 60 s. A node that is on no side reaches all nodes.
-   * @example await cluster.partition(["n1"], ["n2", "n3"]);
+   * Separates the sides for 60 s. A side names nodes, sites and clients, and whatever is on no side reaches all sides.
+   * A partition of nodes alone drops their messages. One that names a site or a client holds what is sent until it
+   * ends.
+   * @example await cluster.partition(["n1", "web"], ["n2", "n3"]);
    */
   partition(...sides: readonly (readonly NodeId[])[]): Promise<void>;
   /**
@@ -419,29 +451,37 @@ export class Cluster {
    * const { nats } = await cluster.access();
    * const graft = await connect({ ...nats, cluster: cluster.name });
    */
-  async access(): Promise<ClusterAccess> {
-    const { servers } = await this.#broker;
+  access(): Promise<ClusterAccess> {
+    return this.#accessAt(null);
+  }
+
+  async #accessAt(site: string | null): Promise<ClusterAccess> {
+    const servers = serversAt(await this.#broker, site);
     const { security, clusterKeyFile = null, fullTiming, stateMachine = null } = this.#options;
     return { nats: { ...security, servers }, clusterKeyFile, timing: fullTiming, stateMachine };
   }
 
   /**
    * Connects a coordination client to this cluster. The client is closed with the cluster, unless
-   * it has been closed before.
+   * it has been closed before. With `site`, the client stands in that site. Otherwise it is near to all sites.
    * @throws the errors of `connect`; GraftError CLUSTER_STOPPED if the cluster is closed before or during the call
    * @example const graft = await cluster.connect({ ttlMs: 2000 });
    */
-  async connect(options?: Omit<ConnectOptions, "cluster" | "servers" | "connection">): Promise<Graft> {
-    const given = optionalOptions("options", options, "the options of connect");
+  async connect(
+    options?: Omit<ConnectOptions, "cluster" | "servers" | "connection"> & { readonly site?: string | undefined },
+  ): Promise<Graft> {
+    const { site, ...given } = optionalOptions("options", options, "the options of connect");
+    if (site !== undefined) this.#sites.check(site);
     if ((Reflect.get(given, "cluster") ?? this.name) !== this.name)
       warnOfIgnored("cluster", `the cluster's name is ${this.name}`);
-    const all = { ...(await this.access()).nats, ...given, cluster: this.name };
+    const all = { ...(await this.#accessAt(site ?? null)).nats, ...given, cluster: this.name };
+    const { servers: nearServers } = await this.#broker;
     const { name } = all;
     const onRejection = this.#handlerStacks.addCause;
     const graft = await this.#clients.add((closed) =>
       name === undefined
         ? connectWith(all, (deps) => new Graft({ ...graftDepsOver(deps), onRejection }), closed)
-        : this.#namedClients.connect({ ...all, name }, onRejection, closed),
+        : this.#namedClients.connect({ ...all, name }, nearServers, onRejection, closed),
     );
     const label = name ?? `#${this.#clients.all.indexOf(graft) + 1}`;
     graft.on("claimLost", (loss) => this.#timeline.claimLost(label, loss));
@@ -532,7 +572,7 @@ export class Cluster {
     };
     const wanted = { clusterName: name, timing, snapshotEvery, sizes, stateMachine, logLevel, security };
     const options = { ...own, ...wanted, ...hints };
-    const servers = async (): Promise<readonly string[]> => (await this.#broker).servers;
+    const servers = async (): Promise<readonly string[]> => serversAt(await this.#broker, this.#sites.of(nodeId));
     const hooks = {
       onEvent: (id: NodeId, event: NodeEvent) => this.#handleNodeEvent(id, event),
       onStopped: (id: NodeId, error: PlainError | null, end: WorkerExit) => this.#stopped(id, error, end),

@@ -52,10 +52,12 @@ export class MembershipManager {
     this.#deps = deps;
   }
 
-  async add(): Promise<NodeId> {
+  /** `place` is called with the id of the new node before that node connects. */
+  async add(place: (id: NodeId) => void = () => undefined): Promise<NodeId> {
     const { nodes, leaders, data, faults } = this.#deps;
     if (nodes.all.length >= CLUSTER_SIZE_MAX) throw tooMany(nodes.all.length + 1);
     const formation = await formationByLeader(leaders, WAIT_FOR_LEADER_MS);
+    place(nodes.nextId);
     const node = nodes.spawn(nodes.nextId);
     const { id } = node;
     faults.nodeIsNew(id);

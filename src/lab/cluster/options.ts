@@ -21,12 +21,24 @@ import { warnOfUnknown } from "../../lib/platform/unknown-options.ts";
 import type { Timing } from "../../lib/raft/core/types.ts";
 import type { HintSources } from "../../lib/raft/ports/transport.ts";
 import { isName } from "../../lib/wire/names.ts";
+import { nodeSitesOf, type SiteLayout } from "../faults/sites.ts";
 import type { ClusterEvent } from "./events.ts";
+import type { Duration } from "./faults/fault-api.ts";
+import { checkSiteOptions } from "./site-options.ts";
 
 /** The options of `startCluster`. */
 export interface ClusterOptions {
   /** The number of nodes, 1 to 99. Their ids are n1, n2 and so on. Default: as many as `dataDir` holds, or 3. */
   readonly size?: number;
+  /**
+   * The number of nodes in each of up to 16 zones or regions, such as `{ eu: 2, us: 2, asia: 1 }`. The sites take the
+   * ids n1, n2 and so on in this order. They need the embedded broker. Default: no sites.
+   */
+  readonly sites?: Readonly<Record<string, number>>;
+  /**
+   * The round trip between sites, up to 10 s: one value, or one for every pair under a key such as "eu:us". Default 0.
+   */
+  readonly rttMs?: Duration | Readonly<Record<string, Duration>>;
   /** `[A-Za-z0-9_-]{1,64}`. Default "graft". */
   readonly name?: string;
   /** The NATS servers to use: a list of URLs, or an object with URLs and credentials. Default: a broker is started. */
@@ -112,6 +124,8 @@ export interface CheckedOptions
     Pick<ClusterOptions, "dataDir" | "timing" | "onEvent" | "onLog"> {
   /** Null if the data folder decides. */
   readonly size: number | null;
+  /** Null if the cluster has no sites. */
+  readonly layout: SiteLayout | null;
   readonly name: string;
   readonly broker: "embedded" | "nats-server";
   readonly port: number;
@@ -135,6 +149,8 @@ const HUNG_AFTER_MS_MIN = 100;
 
 const OPTION_NAMES: Record<keyof ClusterOptions, true> = {
   size: true,
+  sites: true,
+  rttMs: true,
   name: true,
   nats: true,
   clusterKeyFile: true,
@@ -163,7 +179,7 @@ export function checkOptions(options: ClusterOptions): CheckedOptions {
   must(isRecord(given), "options", options, "an object such as { size: 3 }");
   warnOfUnknown("", options, OPTION_NAMES);
   if (isRecord(options.nats)) warnOfUnknownNats(options.nats);
-  const { record: _record, stateMachine: _stateMachine, restart = true, keepEntries, ...rest } = options;
+  const { record: _record, stateMachine: _stateMachine, restart = true, keepEntries, sites, rttMs, ...rest } = options;
   const { size = null, name = "graft", broker = "embedded", priorities = {}, hungAfterMs = HUNG_AFTER_MS } = options;
   const { dataDir, port = 0, onEvent = null } = options;
   must(size === null || isWhole(size, 1, CLUSTER_SIZE_MAX), "size", size, `1 to ${CLUSTER_SIZE_MAX}`);
@@ -178,10 +194,18 @@ export function checkOptions(options: ClusterOptions): CheckedOptions {
   checkObjectOption("priorities", priorities);
   for (const [node, priority] of Object.entries(priorities)) checkWhole(`priorities.${node}`, priority, 0);
   if (onEvent !== null) checkFunction("onEvent", onEvent);
+  const shared = checkSharedOptions(options, options.nats ?? []);
+  const layout = checkSiteOptions({
+    sites,
+    rttMs,
+    size,
+    isEmbedded: shared.nats.length === 0 && broker === "embedded",
+  });
   return {
     ...absolutePaths(rest, ["dataDir"]),
-    ...checkSharedOptions(options, options.nats ?? []),
-    size,
+    ...shared,
+    size: layout === null ? size : nodeSitesOf(layout).size,
+    layout,
     name,
     broker,
     port,

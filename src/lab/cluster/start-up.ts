@@ -4,6 +4,7 @@
  * No node starts before all are known to belong to one cluster, and a non-member never starts.
  */
 import { randomBytes } from "node:crypto";
+import { invalidOption } from "../../lib/errors.ts";
 import { withoutCredentials } from "../../lib/given-value.ts";
 import { warnOfIneffectiveOptions } from "../../lib/node/ineffective-options.ts";
 import { jsonLog } from "../../lib/node/json-log.ts";
@@ -16,7 +17,7 @@ import { allOrFirstError } from "./all.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import { type ClusterNodes, firstIds } from "./cluster-nodes.ts";
 import type { ClusterEvent } from "./events.ts";
-import { newFormation, refuseOtherSize, rosterOf, wipedMembers } from "./formation.ts";
+import { newFormation, type Roster, refuseOtherSize, rosterOf, wipedMembers } from "./formation.ts";
 import { type CheckedOptions, SIZE_DEFAULT } from "./options.ts";
 import { isNatsAway } from "./restarts.ts";
 
@@ -48,6 +49,7 @@ export async function startNodes(deps: StartDeps): Promise<readonly Member[]> {
   const opened = await openAll(nodes.all, options);
   const roster = rosterOf(folder, opened);
   if (roster !== null) refuseOtherSize(folder, roster, size ?? roster.members.length);
+  if (roster !== null && options.layout !== null) refuseOtherIds(folder, roster);
   // An earlier start may have left unformed folders. Those within the size are used, and the others are left alone.
   await keepOnly(roster?.members ?? firstIds(size ?? SIZE_DEFAULT), deps, opened);
   const randomHex = randomBytes(16).toString("hex");
@@ -64,6 +66,14 @@ export async function startNodes(deps: StartDeps): Promise<readonly Member[]> {
   await allOrFirstError(nodes.all.map((node) => node.start()));
   if (options.stateMachine !== undefined) await shareAnnouncement(nodes.all);
   return wipedMembers(formation, opened);
+}
+
+/** The folders do not record sites, so only the first ids can be placed. @throws GraftError INVALID_OPTION */
+function refuseOtherIds(folder: string, { members }: Roster): void {
+  const placed = firstIds(members.length);
+  if (placed.every((id) => members.includes(id))) return;
+  const allowed = `a folder with ${placed.join(", ")}, which the sites place. This one has ${members.join(", ")}`;
+  throw invalidOption("dataDir", folder, allowed);
 }
 
 /**

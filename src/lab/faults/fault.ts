@@ -40,8 +40,12 @@ export type Fault<Node> =
   /** Starts another cluster with the same name and ids on the same NATS. `as` names its processes. */
   | { readonly type: "rival"; readonly as: readonly string[] }
   | { readonly type: "cut"; readonly links: readonly FaultLink<Node>[] }
-  /** Separates the sides from each other. In a scenario, a single side is separated from all other nodes. */
-  | { readonly type: "partition"; readonly sides: readonly (readonly Node[])[] }
+  /**
+   * Separates the sides from each other. In a scenario, a single side is separated from all other nodes. If a side
+   * names a site or a client, the cluster sets `holds`: the partition then holds messages until it ends, and drops
+   * none.
+   */
+  | { readonly type: "partition"; readonly sides: readonly (readonly Node[])[]; readonly holds?: true }
   /** Separates each of the nodes from all others. */
   | { readonly type: "isolate"; readonly nodes: readonly Node[] }
   /** Removes all cuts, partitions, link conditions and blocks. Held messages stay held. */

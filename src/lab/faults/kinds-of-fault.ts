@@ -76,6 +76,9 @@ export const takesDown = (fault: Fault<NodeId>): fault is FaultIn<"down"> => GRO
 export const isOfNetwork = (fault: Fault<NodeId>): fault is FaultIn<"network"> => GROUPS[fault.type] === "network";
 /** Matches only the lasting broker faults, not a broker restart. */
 export const isOfBroker = ({ type }: Fault<NodeId>): boolean => GROUPS[type] === "broker";
+/** Returns whether the fault acts on the application's clients, or on the routes between sites. */
+export const reachesClients = (fault: Fault<NodeId>): boolean =>
+  fault.type === "ofClient" || (fault.type === "partition" && fault.holds === true);
 export const isSimulatedOnly = ({ type }: Fault<NodeId>): boolean => GROUPS[type] === "simulated";
 /** Returns whether `Cluster.inject` refuses the fault. */
 export const isRefused = (fault: Fault<NodeId>): boolean => isSimulatedOnly(fault) || GROUPS[fault.type] === "scenario";

@@ -18,7 +18,8 @@ export function linkFaults(fault: Fault<NodeId>): readonly LinkFault[] {
     case "cut":
       return fault.links.map(cut);
     case "partition":
-      return between(fault.sides).map(cut);
+      // The broker carries out a partition that holds messages (`routes.ts`).
+      return fault.holds === true ? [] : between(fault.sides).map(cut);
     case "isolate":
       return fault.nodes.flatMap((one) => [cut({ from: one, to: null }), cut({ from: null, to: one })]);
     case "link":

@@ -31,6 +31,7 @@ describe("valid arguments of graft cluster", () => {
       json: false,
       settings: {
         size: null,
+        layout: null,
         name: "graft",
         nats: null,
         clusterKeyFile: null,
@@ -60,6 +61,7 @@ describe("valid arguments of graft cluster", () => {
       json: true,
       settings: {
         size: 5,
+        layout: null,
         name: "zy_cluster",
         nats: null,
         clusterKeyFile: null,

@@ -24,6 +24,7 @@ describe("valid cluster options", () => {
   test("get their defaults", () => {
     expect(checkOptions({ size: 3 })).toEqual({
       size: 3,
+      layout: null,
       featureLevel: 4,
       name: "graft",
       drainMs: 10_000,

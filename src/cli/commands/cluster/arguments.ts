@@ -3,6 +3,7 @@
 import { CHAOS_LEVELS, type ChaosLevel } from "../../../lab/chaos/plan.ts";
 import { BROKERS, PORT_MAX } from "../../../lab/cluster/options.ts";
 import { SEED_MAX } from "../../../lab/console/prompt-command.ts";
+import { nodeSitesOf, type SiteLayout } from "../../../lab/faults/sites.ts";
 import type { NatsAccess } from "../../../lib/node/options.ts";
 import type { Timing } from "../../../lib/raft/core/types.ts";
 import {
@@ -22,7 +23,8 @@ import { isNatsFlag } from "../../args/nats-flags.ts";
 import { natsSecurityOf } from "../../args/nats-security.ts";
 import { parseNatsUrls } from "../../args/nats-url.ts";
 import { type SharedRaftSettings, sharedRaftSettingsOf } from "../../args/raft-flags.ts";
-import { UsageError } from "../../args/usage.ts";
+import { sitesOf } from "../../args/site-flags.ts";
+import { UsageError, usageError } from "../../args/usage.ts";
 
 export type BrokerOption = (typeof BROKERS)[number];
 
@@ -36,6 +38,8 @@ export interface ClusterServers {
 export interface ClusterCommandSettings extends ClusterServers, SharedRaftSettings {
   /** Null selects the number of nodes in the data folder, or the default for a new cluster. */
   readonly size: number | null;
+  /** Null if the cluster has no sites. */
+  readonly layout: SiteLayout | null;
   readonly name: string;
   /** The port of the broker that is started: 0 selects a free port. */
   readonly port: number;
@@ -62,9 +66,15 @@ export interface ChaosFlags {
 export function clusterSettingsOf(all: GivenValues, env: EnvVars): ClusterCommandSettings {
   const given = all.exclusive("nats", "port");
   if (given.has("nats") && given.has("port")) throw new UsageError({ type: "natsAndPort" });
+  const source = natsSourceOf(given, env);
+  const size = optionalFlag(given, "size", wholeNumber(1, CLUSTER_SIZE_MAX));
+  const layout = sitesOf(given, "size");
+  if (layout === null && given.has("rtt")) throw usageError("sites.rttAlone");
+  if (layout !== null && (source.nats !== null || source.broker !== "embedded")) throw usageError("sites.embedded");
   return {
-    ...natsSourceOf(given, env),
-    size: optionalFlag(given, "size", wholeNumber(1, CLUSTER_SIZE_MAX)),
+    ...source,
+    size: layout === null ? size : nodeSitesOf(layout).size,
+    layout,
     name: required(given, "name", parseName),
     port: optionalFlag(given, "port", wholeNumber(0, PORT_MAX)) ?? 0,
     ...sharedRaftSettingsOf(given),

@@ -184,6 +184,7 @@ export class ClusterRun {
       this.#settings;
     return {
       ...(size === null ? {} : { size }),
+      ...this.#settings.layout,
       name,
       ...(nats === null ? { broker, ...(port === 0 ? {} : { port }) } : { nats }),
       ...(clusterKeyFile === null ? {} : { clusterKeyFile }),

@@ -1,20 +1,20 @@
 /**
  * The supervisor's side of the embedded broker's lines: the names of its connections, and their
- * delays. Both outlast a restart.
+ * faults. Both outlast a restart.
  */
 import { MessageChannel, type MessagePort, receiveMessageOnPort } from "node:worker_threads";
 import { within } from "../../../lib/platform/deadline.ts";
-import type { BrokerWorkerData, LineDelays, LineMessage } from "../../broker/protocol.ts";
+import type { BrokerWorkerData, LineFaults, LineMessage } from "../../broker/protocol.ts";
 
 /** Beyond this many names, the one that connected longest ago is forgotten. */
 const NAMES_MAX = 10_000;
-/** A paused broker does not answer. It applies the delays when it resumes. */
+/** A paused broker does not answer. It applies the faults when it resumes. */
 const ACKNOWLEDGE_MS = 2_000;
 
 export class BrokerLines {
   readonly #names = new Set<string>();
   readonly #unacknowledged: (() => void)[] = [];
-  #delays: LineDelays = new Map();
+  #faults: LineFaults = { delays: new Map(), partitions: [] };
   #port: MessagePort | null = null;
 
   /**
@@ -37,18 +37,18 @@ export class BrokerLines {
       for (const resolve of this.#unacknowledged.splice(0)) resolve();
     });
     own.unref();
-    return { delays: this.#delays, port };
+    return { faults: this.#faults, port };
   }
 
-  async setDelays(delays: LineDelays): Promise<void> {
-    this.#delays = delays;
+  async setFaults(faults: LineFaults): Promise<void> {
+    this.#faults = faults;
     if (this.#port === null) return;
-    this.#port.postMessage(delays);
+    this.#port.postMessage(faults);
     await within(new Promise<void>((resolve) => this.#unacknowledged.push(resolve)), ACKNOWLEDGE_MS);
   }
 
   #handle(message: LineMessage): void {
-    if (message.type === "delaysSet") return this.#unacknowledged.shift()?.();
+    if (message.type === "faultsSet") return this.#unacknowledged.shift()?.();
     this.#names.delete(message.name);
     this.#names.add(message.name);
     const [oldest = ""] = this.#names;

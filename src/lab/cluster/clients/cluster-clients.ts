@@ -16,6 +16,8 @@ import { connectNats } from "../../../lib/nats/connection.ts";
 import { abortable } from "../../../lib/platform/signals.ts";
 import type { ActiveFault } from "../../faults/active-fault.ts";
 import { GatedLink } from "../../faults/gated-link.ts";
+import type { Partition, Side } from "../../faults/routes.ts";
+import { siteNamesOf } from "../../faults/sites.ts";
 import { SlowLine } from "../../faults/slow-line.ts";
 import { allOrFirstError } from "../all.ts";
 import type { FaultyClients } from "../faults/faulty-cluster.ts";
@@ -39,7 +41,9 @@ interface OpenClient {
 
 export class ClusterClients implements FaultyClients {
   readonly brokerLines = new BrokerLines();
-  readonly #isEmbedded: boolean;
+  readonly isEmbedded: boolean;
+  readonly #clusterName: string;
+  readonly #sites: readonly string[];
   readonly #nodeConnection: RegExp;
   readonly #open = new Set<OpenClient>();
   /** For each name, whether each of its next failing writes is executed. */
@@ -48,23 +52,34 @@ export class ClusterClients implements FaultyClients {
   readonly #ending: AbortSignal;
   #delays = new Map<string, number>();
 
-  constructor({ name, nats, broker }: Pick<CheckedOptions, "name" | "nats" | "broker">, ending: AbortSignal) {
+  constructor(
+    { name, nats, broker, layout }: Pick<CheckedOptions, "name" | "nats" | "broker" | "layout">,
+    ending: AbortSignal,
+  ) {
     this.#ending = ending;
-    this.#isEmbedded = nats.length === 0 && broker === "embedded";
+    this.#clusterName = name;
+    this.#sites = siteNamesOf(layout);
+    this.isEmbedded = nats.length === 0 && broker === "embedded";
     this.#nodeConnection = new RegExp(`^graft-${name}-n\\d+(-client)?$`);
   }
 
-  connect(options: NamedOptions, onRejection: RejectionHook, cancel: AbortSignal): Promise<Graft> {
+  /** `nearServers` stand in no site, so that a lease can be revoked while its client is cut off. */
+  connect(
+    options: NamedOptions,
+    nearServers: readonly string[],
+    onRejection: RejectionHook,
+    cancel: AbortSignal,
+  ): Promise<Graft> {
     const { name } = options;
     const assemble = (given: GraftOverDeps): Graft => {
       const line = new SlowLine();
       line.setDelay(this.#delays.get(name) ?? 0);
       const send = (arrive: () => void): void => line.send(arrive);
-      const link = this.#isEmbedded ? given.link : new GatedLink(given.link, { input: send, output: send });
+      const link = this.isEmbedded ? given.link : new GatedLink(given.link, { input: send, output: send });
       const deps = graftDepsOver({ ...given, link });
       const session = new FaultySession({
         inner: deps.client,
-        revoke: (id) => revokeLease(options, given, id, this.#ending),
+        revoke: (id) => revokeLease({ ...options, servers: nearServers }, given, id, this.#ending),
         takeWriteFault: () => this.#writeFaults.get(name)?.shift(),
       });
       const client: OpenClient = { name, session, line, pauses: [] };
@@ -86,17 +101,25 @@ export class ClusterClients implements FaultyClients {
     return connectWith(options, assemble, cancel);
   }
 
+  /** The names of the open clients of `Cluster.connect`, and of all that have connected to the embedded broker. */
+  get names(): readonly string[] {
+    const isClient = (one: string): boolean => one !== "" && one !== REVOKER && !this.#nodeConnection.test(one);
+    return [...new Set([...this.#openNames, ...this.brokerLines.names.filter(isClient)])];
+  }
+
+  get #openNames(): readonly string[] {
+    return [...new Set([...this.#open].map((client) => client.name))];
+  }
+
   /**
    * Only a client of `Cluster.connect` has a session that the lab can reach.
    * @throws GraftError INVALID_OPTION, with the names that exist
    */
   check(name: string, part: "line" | "session"): void {
-    const isClient = (one: string): boolean => one !== "" && one !== REVOKER && !this.#nodeConnection.test(one);
-    const others = part === "line" ? this.brokerLines.names.filter(isClient) : [];
-    const known = new Set([...[...this.#open].map((client) => client.name), ...others]);
-    if (known.has(name)) return;
+    const known = part === "line" ? this.names : this.#openNames;
+    if (known.includes(name)) return;
     const kind = part === "line" ? "a client that has connected" : "an open client of cluster.connect({ name })";
-    const names = [...known].slice(0, NAMES_SHOWN_MAX).join(", ");
+    const names = known.slice(0, NAMES_SHOWN_MAX).join(", ");
     throw invalidOption("client", name, `the name of ${kind} (${names || "there is none"})`);
   }
 
@@ -133,7 +156,22 @@ export class ClusterClients implements FaultyClients {
       client.pauses = client.pauses.filter((pause) => faults.includes(pause));
       if (client.pauses.length === 0) client.session.resume();
     }
-    await this.brokerLines.setDelays(delays);
+    const partitions = faults.flatMap(({ fault }): Partition[] =>
+      fault.type === "partition" && fault.holds === true ? [fault.sides.map((side) => this.#sideOf(side))] : [],
+    );
+    await this.brokerLines.setFaults({ delays, partitions });
+  }
+
+  /** The broker knows a client by its name, and a node by the names of its two connections. */
+  #sideOf(names: readonly string[]): Side {
+    const connectionsOf = (name: string): string[] => {
+      const ofNode = `graft-${this.#clusterName}-${name}`;
+      return this.#nodeConnection.test(ofNode) ? [name, ofNode, `${ofNode}-client`] : [name];
+    };
+    return {
+      sites: names.filter((name) => this.#sites.includes(name)),
+      hosts: names.filter((name) => !this.#sites.includes(name)).flatMap(connectionsOf),
+    };
   }
 
   #named(name: string): readonly OpenClient[] {

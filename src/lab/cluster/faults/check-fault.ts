@@ -30,17 +30,16 @@ export function checkedFaultOptions<T extends Pick<InjectOptions, "force">>(
   return { ...options, force: Boolean(force) };
 }
 
-/** @throws GraftError INVALID_OPTION, UNKNOWN_NODE */
+/** `check-partition.ts` checks the sides of a partition. @throws GraftError INVALID_OPTION, UNKNOWN_NODE */
 export function checkFault(fault: Fault<NodeId>, known: readonly NodeId[], force: boolean): void {
   if (isRecord(fault) && typeof fault.type === "string" && isRefused(fault))
     throw invalidOption("fault", fault.type, "a fault that a live cluster can have, not only a simulated one");
   checkFaultShape(fault);
+  if (fault.type === "partition") return;
   // A scenario may cut off a node that has not been added yet.
   const mayCome = force && isOfNetwork(fault);
   for (const node of nodesOf(fault)) if (!mayCome && !known.includes(node)) throw unknownNode(node, known);
   switch (fault.type) {
-    case "partition":
-      return checkSides(fault.sides);
     case "link":
       return checkLinkCondition(fault.weather);
     case "block":
@@ -110,15 +109,6 @@ export function refuseOthersBroker(fault: Fault<NodeId>): void {
 /** @throws GraftError INVALID_OPTION */
 export function checkLifetime(forMs: number | null): void {
   if (forMs !== null) between("forMs", forMs, 1, DURATION_MS_MAX);
-}
-
-/** Checks that there are at least two non-empty sides and that no node is on two of them. */
-function checkSides(sides: readonly (readonly NodeId[])[]): void {
-  const all = sides.flat();
-  const twice = all.find((node, at) => all.indexOf(node) !== at);
-  if (twice !== undefined) throw invalidOption("sides", twice, "each node on one side");
-  if (sides.length < 2 || sides.some((side) => side.length === 0))
-    throw invalidOption("sides", sides.length, "two or more, of one node or more each");
 }
 
 function checkLinkCondition(condition: LinkCondition): void {

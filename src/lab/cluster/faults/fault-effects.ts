@@ -5,6 +5,7 @@
 import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { ActiveFault } from "../../faults/active-fault.ts";
 import type { Fault } from "../../faults/fault.ts";
+import { reachesClients } from "../../faults/kinds-of-fault.ts";
 import { planFor } from "../../faults/node-plan.ts";
 import { allOrFirstError } from "../all.ts";
 import type { FaultList } from "./fault-list.ts";
@@ -81,7 +82,7 @@ export class FaultEffects {
   /** Undoes the effects that would delay the close. Call it after `closing` has aborted. */
   lift(): void {
     this.distribute().catch(() => undefined);
-    if (this.#list.listed.some(({ fault }) => fault.type === "ofClient")) void this.settleClients();
+    if (this.#list.listed.some(({ fault }) => reachesClients(fault))) void this.settleClients();
     for (const id of this.#cluster.nodeIds) this.#cluster.faultyNode(id).thaw();
     if (this.#list.listed.some(({ fault }) => fault.type === "brokerPause"))
       void this.#cluster.faultyBroker().then((broker) => broker.thaw());

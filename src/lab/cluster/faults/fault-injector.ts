@@ -24,6 +24,7 @@ import {
   mayTakeDown,
   nodesOf,
   type OneTimeFault,
+  reachesClients,
   split,
   takesDown,
 } from "../../faults/kinds-of-fault.ts";
@@ -35,6 +36,7 @@ import {
   refuseOthersBroker,
   refuseUnsignedCorruption,
 } from "./check-fault.ts";
+import { checkedPartition, type PartitionNames } from "./check-partition.ts";
 import { FaultEffects } from "./fault-effects.ts";
 import { FaultList, type FaultTest } from "./fault-list.ts";
 import { type FaultyCluster, faultyNodeOrNull } from "./faulty-cluster.ts";
@@ -78,10 +80,11 @@ export class FaultInjector {
     return this.#outages.holdsDown(id);
   }
 
-  async inject(fault: Fault<NodeId>, options: InjectOptions): Promise<void> {
+  async inject(given: Fault<NodeId>, options: InjectOptions): Promise<void> {
     const { forMs, force } = checkedFaultOptions(options);
     const { nodeIds, isSigned, hasBroker } = this.#cluster;
-    checkFault(fault, nodeIds, force);
+    checkFault(given, nodeIds, force);
+    const fault = given.type === "partition" ? checkedPartition(given, this.#partitionNames, force) : given;
     const lifetimeMs = forMs === undefined ? lifetimeOf(fault) : forMs;
     if (!hasBroker) refuseOthersBroker(fault);
     if (!force && !isSigned) refuseUnsignedCorruption(fault);
@@ -97,6 +100,11 @@ export class FaultInjector {
     if (isDoneOnce(fault)) return this.#perform(fault);
     const begun = split(fault).map((part) => this.#begin(part, lifetimeMs));
     await this.#awaited(begun, this.#activate(begun));
+  }
+
+  get #partitionNames(): PartitionNames {
+    const { nodeSites, siteNames: sites, clients } = this.#cluster;
+    return { nodeSites, sites, clients: clients.names, isEmbedded: clients.isEmbedded };
   }
 
   /**
@@ -249,6 +257,7 @@ export class FaultInjector {
     this.#aboutToStrike.delete(active);
     const { fault } = active;
     if (fault.type === "ofClient") return this.#effects.strikeClients(active, fault);
+    if (reachesClients(fault)) return this.#effects.settleClients();
     if (isOfBroker(fault)) return this.#effects.settleBroker();
     if (fault.type === "pause") return this.#effects.refreeze(fault.nodes);
     if (!takesDown(fault)) return;
@@ -303,7 +312,7 @@ export class FaultInjector {
       this.#effects.distribute(),
       this.#effects.refreeze(ended.filter(({ type }) => type === "pause").flatMap(nodesOf)),
     ];
-    if (ended.some(({ type }) => type === "ofClient")) undoing.push(this.#effects.settleClients());
+    if (ended.some(reachesClients)) undoing.push(this.#effects.settleClients());
     if (ended.some((fault) => isOfBroker(fault) || fault.type === "broker")) undoing.push(this.#effects.settleBroker());
     const returning = [...new Set(ended.filter(mayTakeDown).flatMap(nodesOf))];
     await allOrFirstError(undoing).catch((error: unknown) => {

@@ -38,6 +38,9 @@ export interface FaultyNode {
 
 /** The application's clients, as the target of faults. */
 export interface FaultyClients {
+  readonly names: readonly string[];
+  /** Whether the cluster runs on the embedded broker. */
+  readonly isEmbedded: boolean;
   /** Pauses the clients of this name that are open now, until `setFaults` no longer includes `fault`. */
   pause(name: string, fault: ActiveFault): Promise<void>;
   /** Takes all active faults of the cluster. */
@@ -54,6 +57,9 @@ export interface FaultyBroker {
 
 export interface FaultyCluster extends FaultListener {
   readonly nodeIds: readonly NodeId[];
+  /** All nodes, each with its site if the cluster has sites. */
+  readonly nodeSites: ReadonlyMap<NodeId, string | null>;
+  readonly siteNames: readonly string[];
   /** Whether the nodes sign their frames, so that corruption is detected. */
   readonly isSigned: boolean;
   /** Whether the cluster started its own broker. Only such a broker can be given faults. */
@@ -83,8 +89,7 @@ export const faultyNodeOrNull = (
 ): FaultyNode | null => (cluster.nodeIds.includes(id) ? cluster.faultyNode(id) : null);
 
 /** The subset of a cluster that faults need. */
-interface Nodes {
-  readonly nodeIds: readonly NodeId[];
+interface Nodes extends Pick<FaultyCluster, "nodeIds" | "nodeSites" | "siteNames"> {
   readonly leader: NodeId | null;
   node(id: NodeId): FaultyNode & Pick<NodeHandle, "report">;
   replace(id: NodeId): Promise<void>;
@@ -105,6 +110,10 @@ export const faultyCluster = (
   get nodeIds() {
     return cluster.nodeIds;
   },
+  get nodeSites() {
+    return cluster.nodeSites;
+  },
+  siteNames: cluster.siteNames,
   isSigned: clusterKeyFile !== undefined,
   hasBroker: nats.length === 0,
   faultyNode: (id) => cluster.node(id),

@@ -3,12 +3,13 @@ import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { ActiveFault } from "../../faults/active-fault.ts";
 import type { Fault } from "../../faults/fault.ts";
 import { mayTakeDown, nodesOf } from "../../faults/kinds-of-fault.ts";
+import { amongNodes } from "../../faults/sites.ts";
 import type { FaultList } from "./fault-list.ts";
 import { type FaultyCluster, faultyNodeOrNull } from "./faulty-cluster.ts";
 import type { LogCopies } from "./log-copies.ts";
 import { type QuorumShortage, shortageOf } from "./quorum.ts";
 
-type Nodes = Pick<FaultyCluster, "nodeIds" | "faultyNode" | "hasCaughtUp">;
+type Nodes = Pick<FaultyCluster, "nodeIds" | "nodeSites" | "faultyNode" | "hasCaughtUp">;
 
 export class QuorumGuard {
   readonly #cluster: Nodes;
@@ -70,13 +71,15 @@ export class QuorumGuard {
    * shortage is allowed.
    */
   #shortageAfter(over: readonly ActiveFault[], fault: Fault<NodeId>): QuorumShortage | null {
-    const { nodeIds: nodes } = this.#cluster;
+    const { nodeIds: nodes, nodeSites } = this.#cluster;
     const back = over.flatMap((active) => (mayTakeDown(active.fault) ? nodesOf(active.fault) : []));
     const runs = (id: NodeId): boolean => back.includes(id) || this.#cluster.faultyNode(id).running;
     const running = nodes.filter((id) => runs(id) && this.#copies.isWhole(id));
-    const others = this.#list.all.filter((active) => !over.includes(active)).map((active) => active.fault);
+    const others = this.#list.all
+      .filter((active) => !over.includes(active))
+      .map((active) => amongNodes(active.fault, nodeSites));
     const without = shortageOf({ nodes, running, faults: others });
-    const shortage = shortageOf({ nodes, running, faults: [...others, fault] });
+    const shortage = shortageOf({ nodes, running, faults: [...others, amongNodes(fault, nodeSites)] });
     const isHarmless = without !== null && shortage?.together.length === without.together.length;
     return isHarmless ? null : shortage;
   }

@@ -8,17 +8,19 @@
  * responders" reply. Messages in transit are lost when their connection ends.
  *
  * The broker knows the source and destination host of each frame, so that links can be cut individually, as between the
- * servers of a NATS cluster.
+ * servers of a NATS cluster. With sites, it plays one server for each (`routes.ts`).
  */
 import type { LinkFrame } from "../../../lib/nats/link.ts";
 import { DistantInbox } from "../../faults/distance.ts";
 import type { Distance } from "../../faults/node-faults.ts";
+import type { Lifetime } from "../../faults/routes.ts";
 import type { Rng } from "../../rng.ts";
 import type { EventLoop } from "./event-loop.ts";
 import type { Host } from "./host.ts";
 import { type Line, wireBytesOf } from "./line.ts";
-import { type LinkServer, SimulatedLink, type SimulatedSubscription } from "./link.ts";
+import { type LinkServer, NOTICED_MS, SimulatedLink, type SimulatedSubscription } from "./link.ts";
 import type { LinkConditions } from "./link-conditions.ts";
+import { SimulatedSites } from "./sites.ts";
 import { Subscriptions } from "./subscriptions.ts";
 
 export interface SimulatedBrokerOptions {
@@ -51,8 +53,11 @@ export interface EndedEvents {
   readonly lateMs: number;
 }
 
-/** The time that a client needs to notice that its connection was closed. */
-const NOTICED_MS = 1;
+/** A subscription on one connection. After a reconnect, the client sends the same `given` again. */
+interface Subscribed extends SimulatedSubscription {
+  readonly given: SimulatedSubscription;
+  readonly lifetime: Lifetime;
+}
 
 const SERVER_ID = "SIM";
 const DISCONNECTS = "graft.disconnect";
@@ -61,7 +66,10 @@ export class SimulatedBroker implements LinkServer {
   /** The option `clusterId` of the clients that connect from now on. */
   configuredClusterId: string | undefined;
   readonly options: SimulatedBrokerOptions;
-  readonly #subscriptions = new Subscriptions<SimulatedSubscription>();
+  readonly sites: SimulatedSites;
+  readonly #subscriptions = new Subscriptions<Subscribed>();
+  /** The subscriptions that have ended, while another site may not know that yet. */
+  readonly #ended = new Subscriptions<Subscribed>();
   readonly #links = new Set<SimulatedLink>();
   disconnectEvents: EndedEvents;
   #inboxes = 0;
@@ -77,6 +85,7 @@ export class SimulatedBroker implements LinkServer {
 
   constructor(options: SimulatedBrokerOptions) {
     this.options = options;
+    this.sites = new SimulatedSites(options.loop.timers);
     const { rng } = options;
     this.disconnectEvents = { areSent: !rng.chance(0.2), lateMs: rng.chance(0.2) ? 2_000 : 2 };
   }
@@ -102,7 +111,7 @@ export class SimulatedBroker implements LinkServer {
   }
 
   isDistant(name: string): boolean {
-    return this.#distant.has(name);
+    return this.#distant.has(name) || this.sites.of(name) !== null;
   }
 
   /** Holds back all traffic of the host `name` for `forMs`, or until an earlier clog ends if that is later. */
@@ -145,9 +154,11 @@ export class SimulatedBroker implements LinkServer {
     if (!this.disconnectEvents.areSent) return;
     const event = { server: { id: SERVER_ID }, client: { id: Number(connection.slice(SERVER_ID.length + 1)) } };
     const bytes = new TextEncoder().encode(JSON.stringify(event));
+    const frame = { subject: DISCONNECTS, bytes, reply: "", isNoResponders: false };
+    const from = [...this.#links].find((link) => link.connection === connection)?.name ?? "";
     loop.after(rng.scaled(0.1, this.disconnectEvents.lateMs), () => {
-      for (const receiver of this.#subscriptions.to(DISCONNECTS).all)
-        this.#report(receiver, { subject: DISCONNECTS, bytes, reply: "", isNoResponders: false });
+      for (const receiver of this.#knownAt(from, DISCONNECTS, this.#subscriptions.to(DISCONNECTS).all))
+        this.#travel(from, receiver, frame, () => this.#report(receiver, frame));
     });
   }
 
@@ -181,16 +192,28 @@ export class SimulatedBroker implements LinkServer {
 
   /** Called when a client's subscription reaches the broker, which may have noticed the client's death before. */
   subscribe(subscription: SimulatedSubscription): void {
-    if (this.#links.has(subscription.link)) this.#subscriptions.add(subscription);
+    const { link, subject, queue, onFrame } = subscription;
+    if (!this.#links.has(link)) return;
+    const lifetime = this.sites.routes.begin(this.sites.placeOf(link.name));
+    this.#subscriptions.add({ link, subject, queue, onFrame, given: subscription, lifetime });
   }
 
   unsubscribe(subscription: SimulatedSubscription): void {
-    this.#subscriptions.remove((one) => one === subscription);
+    this.#end((one) => one.given === subscription);
   }
 
   /** Drops the subscriptions of a connection until it reconnects. */
   forget(link: SimulatedLink): void {
-    this.#subscriptions.remove((one) => one.link === link);
+    this.#end((one) => one.link === link);
+    this.sites.routes.discard(link);
+  }
+
+  #end(isGone: (one: Subscribed) => boolean): void {
+    const { sites } = this;
+    for (const gone of this.#subscriptions.remove(isGone)) {
+      this.#ended.add(gone);
+      sites.routes.end(sites.placeOf(gone.link.name), gone.lifetime, () => this.#ended.remove((one) => one === gone));
+    }
   }
 
   /** Removes a connection permanently. */
@@ -202,19 +225,38 @@ export class SimulatedBroker implements LinkServer {
 
   publish(from: SimulatedLink, subject: string, bytes: Uint8Array, reply: string): void {
     this.#distant.get(from.name)?.notePublication(subject, reply);
-    const { subject: known, all } = this.#subscriptions.to(subject);
+    const { subject: known, all: present } = this.#subscriptions.to(subject);
+    const all = this.#knownAt(from.name, subject, present);
     const frame = { subject: known, bytes, reply, isNoResponders: false };
     let receivers = 0;
     for (const receiver of all.some(({ queue }) => queue !== null) ? this.#chosen(all, from) : all) {
       if (receiver.link === from) continue;
       receivers += 1;
-      this.#route(from, receiver, frame);
+      if (this.sites.routes.isIdle) this.#route(from, receiver, frame);
+      else this.#travel(from.name, receiver, frame, () => this.#route(from, receiver, frame));
     }
     if (receivers === 0 && reply !== "") this.#noResponders(from, reply);
   }
 
+  /** Returns the subscriptions of `subject` that the server of `host` believes to exist. `present` really exist. */
+  #knownAt(host: string, subject: string, present: readonly Subscribed[]): readonly Subscribed[] {
+    const { sites } = this;
+    if (sites.routes.isIdle) return present;
+    return [...present, ...this.#ended.to(subject).all].filter(({ link, lifetime }) =>
+      sites.routes.knows(sites.placeOf(host), sites.placeOf(link.name), lifetime),
+    );
+  }
+
+  /** Calls `arrive` when the frame reaches the receiver's server, unless the subscription has ended by then. */
+  #travel(from: string, { link, lifetime }: Subscribed, { bytes }: LinkFrame, arrive: () => void): void {
+    const { sites } = this;
+    const isOpen = (): boolean => lifetime.ended === Infinity;
+    if (isOpen())
+      sites.routes.send(sites.placeOf(from), sites.placeOf(link.name), link, bytes.length, () => isOpen() && arrive());
+  }
+
   /** Selects all plain subscribers and one member of each queue group. */
-  #chosen(all: readonly SimulatedSubscription[], from: SimulatedLink): readonly SimulatedSubscription[] {
+  #chosen(all: readonly Subscribed[], from: SimulatedLink): readonly Subscribed[] {
     const matching = all.filter((one) => one.link !== from);
     const chosen = matching.filter(({ queue }) => queue === null);
     for (const { queue } of matching)
@@ -226,7 +268,7 @@ export class SimulatedBroker implements LinkServer {
   #route({ name: from }: SimulatedLink, receiver: SimulatedSubscription, frame: LinkFrame): void {
     const transit = { from, to: receiver.link.name, frame };
     if (this.options.intercept?.(transit) === true) return;
-    const distant = this.isDistant(from) ? this.#distant.get(transit.to) : undefined;
+    const distant = this.#distant.has(from) ? this.#distant.get(transit.to) : undefined;
     // A frame that is sent over a cut link is lost, even if the cut ends before the frame would arrive.
     if (distant === undefined || this.options.conditions.isCut(from, transit.to)) this.#carry(from, receiver, frame);
     else distant.holdMessage(from, () => this.forward(transit));

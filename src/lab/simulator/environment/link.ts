@@ -38,6 +38,8 @@ export interface LinkServer {
 }
 
 const PAYLOAD_BYTES_MAX = 1024 * 1024;
+/** The time that a client needs to notice that its connection was closed. */
+export const NOTICED_MS = 1;
 
 export class SimulatedLink implements NatsLink {
   readonly servers = ["nats://simulated"];
@@ -130,7 +132,7 @@ export class SimulatedLink implements NatsLink {
    * sends the published frames. After a power loss (`isSilent`), they are lost.
    *
    * The end of the connection can overtake those frames, which tests the nodes harder than TCP does. A node with a
-   * distance is being measured instead, so its end waits for them.
+   * distance or a site is being measured instead, so its end waits for them.
    */
   abandon(noticedMs: number, isSilent: boolean): void {
     if (isSilent) this.#era += 1;
@@ -175,6 +177,11 @@ export class SimulatedLink implements NatsLink {
       for (const { onDown } of this.#watchers) onDown?.("the connection was lost");
     });
     this.#host.inputAfter(noticedMs + downMs, () => this.#reconnect());
+  }
+
+  /** The broker ends the connection, because too much is waiting for it. */
+  dropAsSlow(): void {
+    this.lose(NOTICED_MS, 0);
   }
 
   #reconnect(): void {

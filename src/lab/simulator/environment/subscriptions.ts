@@ -45,9 +45,11 @@ export class Subscriptions<T extends Listening> {
     for (const known of this.#known.values()) if (matches(one.subject, known.tokens)) known.all = [...known.all, one];
   }
 
-  remove(isGone: (one: T) => boolean): void {
+  /** Returns the subscriptions that it has removed. */
+  remove(isGone: (one: T) => boolean): readonly T[] {
     const stays = (one: T): boolean => !isGone(one);
-    for (const { subject } of this.#all.filter(isGone)) {
+    const gone = this.#all.filter(isGone);
+    for (const { subject } of gone) {
       const inbox = inboxOf(subject);
       const left = this.#byInbox.get(inbox)?.filter(stays) ?? [];
       if (left.length > 0) this.#byInbox.set(inbox, left);
@@ -55,6 +57,7 @@ export class Subscriptions<T extends Listening> {
     }
     this.#all = this.#all.filter(stays);
     for (const known of this.#known.values()) if (known.all.some(isGone)) known.all = known.all.filter(stays);
+    return gone;
   }
 
   to(subject: string): Matching<T> {

@@ -1,0 +1,55 @@
+/** Decides what the names in a partition mean: nodes, sites or clients. */
+import { invalidOption } from "../../../lib/errors.ts";
+import { unknownNode } from "../../../lib/node/worker/node-handle.ts";
+import type { NodeId } from "../../../lib/raft/core/types.ts";
+import type { Fault } from "../../faults/fault.ts";
+import { isNodeId } from "../../faults/sites.ts";
+
+type PartitionFault = Extract<Fault<NodeId>, { type: "partition" }>;
+
+const NAMES_SHOWN_MAX = 150;
+
+/** What a partition can name. */
+export interface PartitionNames {
+  /** All nodes, each with its site if the cluster has sites. */
+  readonly nodeSites: ReadonlyMap<NodeId, string | null>;
+  readonly sites: readonly string[];
+  readonly clients: readonly string[];
+  /** Only the embedded broker can hold a client's messages for some receivers and not for others. */
+  readonly isEmbedded: boolean;
+}
+
+/**
+ * Returns the partition, with `holds` if it names a site or a client. A forced partition may name a node that has not
+ * been added yet, as scenarios do.
+ * @throws GraftError INVALID_OPTION, UNKNOWN_NODE
+ */
+export function checkedPartition({ sides }: PartitionFault, names: PartitionNames, force: boolean): PartitionFault {
+  const meanings = sides.flat().map((name) => meaningOf(name, names, force));
+  checkSides(sides, names);
+  return { type: "partition", sides, ...(meanings.some((meaning) => meaning !== "node") && { holds: true }) };
+}
+
+function meaningOf(name: string, names: PartitionNames, force: boolean): "node" | "site" | "client" {
+  const { nodeSites, sites, clients, isEmbedded } = names;
+  const meaning = nodeSites.has(name) ? "node" : sites.includes(name) ? "site" : null;
+  if (clients.includes(name)) {
+    if (meaning !== null) throw invalidOption("sides", name, `a name with one meaning, not a ${meaning} and a client`);
+    if (!isEmbedded) throw invalidOption("sides", name, "only nodes on a real nats-server, and this is a client");
+    return "client";
+  }
+  if (meaning !== null) return meaning;
+  if (force && isNodeId(name)) return "node";
+  throw unknownNode(name, [...nodeSites.keys(), ...sites, ...clients].slice(0, NAMES_SHOWN_MAX));
+}
+
+/** Checks that there are at least two non-empty sides and that no node is on two of them. */
+function checkSides(sides: PartitionFault["sides"], { nodeSites }: PartitionNames): void {
+  const all = sides.flat();
+  const isApartFromItsSite = (name: string): boolean =>
+    sides.some((side) => !side.includes(name) && side.some((other) => other === nodeSites.get(name)));
+  const twice = all.find((name, at) => all.indexOf(name) !== at || isApartFromItsSite(name));
+  if (twice !== undefined) throw invalidOption("sides", twice, "each node on one side");
+  if (sides.length < 2 || sides.some((side) => side.length === 0))
+    throw invalidOption("sides", sides.length, "two or more, of one node or more each");
+}

@@ -1,0 +1,96 @@
+/**
+ * The sites of a cluster, as plain data: how many nodes each has, and the round trips between them. A site is a zone or
+ * a region with a NATS server of its own. Test clusters, scenarios and command lines all check their sites here.
+ */
+import { CLUSTER_SIZE_MAX } from "../../lib/node/options.ts";
+import type { NodeId } from "../../lib/raft/core/types.ts";
+import type { Fault } from "./fault.ts";
+
+/** Has the names and the shape of the options of `startCluster`. */
+export interface SiteLayout {
+  /** The number of nodes of each site. The sites take the ids n1, n2 and so on in this order. */
+  readonly sites: Readonly<Record<string, number>>;
+  /** The round trip of every pair, under a key such as "eu:us" that names the earlier site first. */
+  readonly rttMs: Readonly<Record<string, number>>;
+}
+
+export const SITES_MAX = 16;
+export const SITE_RTT_MS_MAX = 10_000;
+
+/** `value` is the name, the size or the pair that is wrong. */
+export interface SiteProblem {
+  readonly problem: "count" | "name" | "twice" | "size" | "total" | "pair" | "pairTwice" | "pairMissing" | "rtt";
+  readonly value: string;
+}
+
+type Entries = readonly (readonly [name: string, value: number])[];
+
+const SITE_NAME = /^[A-Za-z][A-Za-z0-9_-]{0,31}$/;
+const ROLES = ["leader", "follower", "followers", "all"];
+
+export const isNodeId = (name: string): boolean => /^n\d+$/.test(name);
+
+/** A partition lists nodes and sites together, so a site must not have a name that can stand for a node. */
+const isSiteName = (name: string): boolean => SITE_NAME.test(name) && !isNodeId(name) && !ROLES.includes(name);
+
+/** `rttMs` is one round trip for all pairs, or one for each pair, whose sites may be in either order. */
+export function siteLayoutOf(sizes: Entries, rttMs: number | Entries): SiteLayout | SiteProblem {
+  const problem = problemOfSizes(sizes);
+  if (problem !== null) return problem;
+  const names = sizes.map(([name]) => name);
+  const pairs = names.flatMap((one, at) => names.slice(at + 1).map((other) => `${one}:${other}`));
+  const found = new Map<string, number>();
+  for (const [given, ms] of typeof rttMs === "number" ? pairs.map((pair) => [pair, rttMs] as const) : rttMs) {
+    const pair = pairs.find((one) => one === given || one === given.split(":").reverse().join(":"));
+    if (pair === undefined) return { problem: "pair", value: given };
+    if (found.has(pair)) return { problem: "pairTwice", value: given };
+    if (!(ms >= 0 && ms <= SITE_RTT_MS_MAX)) return { problem: "rtt", value: `${given}=${ms}ms` };
+    found.set(pair, ms);
+  }
+  const missing = pairs.find((pair) => !found.has(pair));
+  if (missing !== undefined) return { problem: "pairMissing", value: missing };
+  return { sites: Object.fromEntries(sizes), rttMs: Object.fromEntries(found) };
+}
+
+function problemOfSizes(sizes: Entries): SiteProblem | null {
+  if (sizes.length < 1 || sizes.length > SITES_MAX) return { problem: "count", value: String(sizes.length) };
+  for (const [at, [name, size]] of sizes.entries()) {
+    if (!isSiteName(name)) return { problem: "name", value: name };
+    if (sizes.findIndex(([other]) => other === name) !== at) return { problem: "twice", value: name };
+    if (!Number.isInteger(size) || size < 1) return { problem: "size", value: `${name}=${size}` };
+  }
+  const total = sizes.reduce((sum, [, size]) => sum + size, 0);
+  return total > CLUSTER_SIZE_MAX ? { problem: "total", value: String(total) } : null;
+}
+
+export const siteNamesOf = (layout: SiteLayout | null): readonly string[] => Object.keys(layout?.sites ?? {});
+
+/** Returns the site of each of the first nodes. */
+export function nodeSitesOf(layout: SiteLayout | null): Map<NodeId, string> {
+  const sites = Object.entries(layout?.sites ?? {}).flatMap(([site, size]) => Array<string>(size).fill(site));
+  return new Map(sites.map((site, at) => [`n${at + 1}`, site]));
+}
+
+/** Returns 0 within a site. */
+export const rttBetween = ({ rttMs }: SiteLayout, one: string, other: string): number =>
+  rttMs[`${one}:${other}`] ?? rttMs[`${other}:${one}`] ?? 0;
+
+/** Returns the sides of the partition that separates each of the `isolated` sites from all other sites. */
+export function sidesIsolating(isolated: readonly string[], all: readonly string[]): string[][] {
+  const others = all.filter((site) => !isolated.includes(site));
+  return [...isolated.map((site) => [site]), ...(others.length > 0 ? [others] : [])];
+}
+
+/** Turns a partition that names sites or clients into one of the nodes that it separates. */
+export function amongNodes(fault: Fault<NodeId>, nodeSites: ReadonlyMap<NodeId, string | null>): Fault<NodeId> {
+  if (fault.type !== "partition" || fault.holds !== true) return fault;
+  const nodesOn = (side: readonly string[]): NodeId[] =>
+    [...nodeSites].filter(([id, site]) => side.some((name) => name === id || name === site)).map(([id]) => id);
+  return { type: "partition", sides: fault.sides.map(nodesOn) };
+}
+
+/** Returns the first of the sites that have the fewest nodes. `taken` has the site of each node. */
+export function emptiestSite(sites: readonly string[], taken: readonly (string | null)[]): string | undefined {
+  const sizeOf = (site: string): number => taken.filter((one) => one === site).length;
+  return sites.toSorted((one, other) => sizeOf(one) - sizeOf(other))[0];
+}

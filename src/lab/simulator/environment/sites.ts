@@ -1,0 +1,54 @@
+/** Where the hosts of a simulation stand, and the partitions that hold their messages. `routes.ts` has the rules. */
+import { type Partition, type Place, Routes } from "../../faults/routes.ts";
+import { nodeSitesOf, type SiteLayout, siteNamesOf } from "../../faults/sites.ts";
+import type { FaultTimers } from "../../faults/timers.ts";
+
+export class SimulatedSites {
+  readonly routes: Routes;
+  names: readonly string[] = [];
+  readonly #siteOf = new Map<string, string>();
+  readonly #partitions = new Set<Partition>();
+
+  constructor(timers: FaultTimers) {
+    this.routes = new Routes(timers);
+  }
+
+  /** Creates the sites and places the first nodes. Call this once, before any partition. */
+  set(layout: SiteLayout): void {
+    this.names = siteNamesOf(layout);
+    this.routes.setSites(layout);
+    for (const [id, site] of nodeSitesOf(layout)) this.place(id, site);
+  }
+
+  /** Call this before the host connects. */
+  place(host: string, site: string): void {
+    this.#siteOf.set(host, site);
+  }
+
+  /** Returns null if the host stands in no site. */
+  of(host: string): string | null {
+    return this.#siteOf.get(host) ?? null;
+  }
+
+  placeOf(host: string): Place {
+    return { host, site: this.of(host) };
+  }
+
+  /** Holds what is sent between the sides, which name sites and hosts. Returns the function that ends the partition. */
+  partition(sides: readonly (readonly string[])[]): () => void {
+    const partition = sides.map((side) => ({
+      sites: side.filter((name) => this.names.includes(name)),
+      hosts: side.filter((name) => !this.names.includes(name)),
+    }));
+    this.routes.setPartitions([...this.#partitions.add(partition)]);
+    return () => {
+      this.#partitions.delete(partition);
+      this.routes.setPartitions([...this.#partitions]);
+    };
+  }
+
+  heal(): void {
+    this.#partitions.clear();
+    this.routes.setPartitions([]);
+  }
+}
