@@ -1,5 +1,5 @@
 /** Measures the CPU use of processes that are left alone. */
-import { pause } from "./trial.ts";
+import { pause } from "./waits.ts";
 
 /** Waits for `forMs`, and returns the CPU use meanwhile in percent of a core. `usedUs` reads the CPU time so far. */
 export async function idleCorePercent(forMs: number, usedUs: () => number): Promise<number> {

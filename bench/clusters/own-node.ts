@@ -3,9 +3,9 @@
  * when it holds its lease, with times from a clock that all processes share. It exits when its parent disconnects.
  */
 import { once } from "node:events";
+import { isCampaignRole } from "../../src/lab/timing/trial.ts";
 import { startNode } from "../../src/lib/node/start-node.ts";
 import { CLUSTER } from "./program.ts";
-import { isCampaignRole } from "./trial.ts";
 
 export interface OwnNodeOptions {
   readonly id: string;

@@ -6,11 +6,14 @@ import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { type BrokerHandle, openBroker } from "../../src/lab/cluster/broker-handle.ts";
+import type { ElectionEvent, KnownLeader, TrialCluster } from "../../src/lab/timing/trial.ts";
+import { RealTime } from "../../src/lab/timing/trial-time.ts";
 import { DEFAULT_TIMING } from "../../src/lib/raft/core/types.ts";
+import type { BenchCluster } from "./live-trials.ts";
 import { type OwnNodeMessage, type OwnNodeOptions, type OwnNodeReport, sharedMs } from "./own-node.ts";
 import { BENCH_PROGRAM } from "./program.ts";
 import { Scratch } from "./scratch.ts";
-import { type KnownLeader, type LeaderMoment, type NextLeader, pause, type TrialCluster } from "./trial.ts";
+import { pause } from "./waits.ts";
 
 const POLL_MS = 20;
 const REPORT_MS_MAX = 100;
@@ -21,9 +24,10 @@ type NodeMessage = { readonly node: string; readonly message: OwnNodeMessage };
 
 const localMs = (atSharedMs: number): number => performance.now() - (sharedMs() - atSharedMs);
 
-export class ProcessCluster implements TrialCluster {
+export class ProcessCluster implements BenchCluster {
   readonly servers: readonly string[];
-  readonly heartbeatMs = DEFAULT_TIMING.heartbeatMs;
+  readonly trials: TrialCluster;
+  readonly canHoldLease = true;
   /** How often the `lead()` work of a node has ended. */
   endedLeases = 0;
   readonly #broker: BrokerHandle;
@@ -35,7 +39,7 @@ export class ProcessCluster implements TrialCluster {
   /** The highest term in which a leader was observed. */
   #newestTerm = 0;
   #failure: Error | null = null;
-  #isClosed = false;
+  readonly #closed = new AbortController();
 
   static async open(
     nodes: number,
@@ -52,6 +56,15 @@ export class ProcessCluster implements TrialCluster {
     this.#broker = broker;
     this.servers = broker.servers;
     this.#ids = Array.from({ length: nodes }, (_, place) => `n${place + 1}`);
+    const time = new RealTime(this.#closed.signal);
+    this.trials = {
+      time,
+      heartbeatMs: DEFAULT_TIMING.heartbeatMs,
+      rttMs: 0,
+      settle: (withinMs) => time.poll(() => this.#healthyLeader(), withinMs, POLL_MS),
+      isStillLeader: ({ term }) => this.#newestTerm <= term,
+      observe: (listener) => this.#observe(listener),
+    };
   }
 
   get pids(): number[] {
@@ -96,38 +109,12 @@ export class ProcessCluster implements TrialCluster {
   }
 
   async healthy(): Promise<KnownLeader> {
-    while (!this.#isClosed) {
-      if (this.#failure !== null) throw this.#failure;
-      const reports = await Promise.all(this.#ids.map((id) => this.#report(id)));
-      const leader = healthyUnder(this.#ids, reports);
+    while (!this.#closed.signal.aborted) {
+      const leader = await this.#healthyLeader();
       if (leader !== null) return leader;
       await pause(POLL_MS);
     }
     throw new Error("the cluster was closed before it became healthy");
-  }
-
-  isStillLeader({ term }: KnownLeader): boolean {
-    return this.#newestTerm <= term;
-  }
-
-  next({ term }: KnownLeader): NextLeader {
-    const led = this.#next("leads", term);
-    const leased = this.#next("leased", term);
-    const campaignsAtMs = new Map<string, number>();
-    const listener = ({ node, message }: NodeMessage): void => {
-      if (message.type === "campaigns" && !campaignsAtMs.has(node)) campaignsAtMs.set(node, localMs(message.sharedMs));
-    };
-    this.#listeners.add(listener);
-    return {
-      campaignsAtMs,
-      led: led.moment,
-      leased: leased.moment,
-      close: () => {
-        this.#listeners.delete(listener);
-        led.close();
-        leased.close();
-      },
-    };
   }
 
   /**
@@ -138,32 +125,40 @@ export class ProcessCluster implements TrialCluster {
     const ended = this.#next("workEnded", term - 1);
     const started = this.#next("leased", term);
     this.#children.get(node)?.send("transfer");
-    const gapMs = (await started.moment).atMs - (await ended.moment).atMs;
-    ended.close();
-    started.close();
-    return gapMs;
+    return (await started) - (await ended);
   }
 
   async close(): Promise<void> {
-    this.#isClosed = true;
+    this.#closed.abort(new Error("the cluster was closed"));
     await Promise.all(this.#ids.map((id) => this.kill(id)));
     await this.#broker.close();
     this.#folder.remove();
   }
 
-  #next(
-    type: "leads" | "leased" | "workEnded",
-    after: number,
-  ): { readonly moment: Promise<LeaderMoment>; close(): void } {
-    let listener: (received: NodeMessage) => void = () => undefined;
-    const moment = new Promise<LeaderMoment>((resolve) => {
-      listener = ({ node, message }) => {
-        if (message.type === type && message.term > after)
-          resolve({ node, term: message.term, atMs: localMs(message.sharedMs) });
-      };
-    });
+  async #healthyLeader(): Promise<KnownLeader | null> {
+    if (this.#failure !== null) throw this.#failure;
+    return healthyUnder(this.#ids, await Promise.all(this.#ids.map((id) => this.#report(id))));
+  }
+
+  #observe(onEvent: (event: ElectionEvent) => void): () => void {
+    const listener = ({ node, message }: NodeMessage): void => {
+      if (message.type === "campaigns" || message.type === "leads" || message.type === "leased")
+        onEvent({ type: message.type, node, term: message.term, atMs: localMs(message.sharedMs) });
+    };
     this.#listeners.add(listener);
-    return { moment, close: () => this.#listeners.delete(listener) };
+    return () => this.#listeners.delete(listener);
+  }
+
+  /** Resolves to the time of the next such message about a term above `after`. */
+  #next(type: "leased" | "workEnded", after: number): Promise<number> {
+    return new Promise((resolve) => {
+      const listener = ({ message }: NodeMessage): void => {
+        if (message.type !== type || message.term <= after) return;
+        this.#listeners.delete(listener);
+        resolve(localMs(message.sharedMs));
+      };
+      this.#listeners.add(listener);
+    });
   }
 
   /** Resolves to null if the node is not running. */

@@ -8,7 +8,7 @@ import { once } from "node:events";
 import { connect } from "../../src/lib/client/connect.ts";
 import { sharedMs } from "../clusters/own-node.ts";
 import { BENCH_PROGRAM, CLUSTER } from "../clusters/program.ts";
-import { pause } from "../clusters/trial.ts";
+import { pause } from "../clusters/waits.ts";
 
 export const REPLICA = "coordination-replica";
 

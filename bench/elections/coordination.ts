@@ -6,7 +6,7 @@ import { RENEWALS_PER_TTL } from "../../src/lib/client/lease/lease.ts";
 import { LEASE_TTL_MS } from "../../src/lib/client/lease/lease-ttl.ts";
 import { sharedMs } from "../clusters/own-node.ts";
 import { ProcessCluster } from "../clusters/process-cluster.ts";
-import { pause, withDeadline } from "../clusters/trial.ts";
+import { pause, withDeadline } from "../clusters/waits.ts";
 import { sizeOf } from "../harness/arguments.ts";
 import type { Bench, BenchRun } from "../harness/bench.ts";
 import { distributions } from "../harness/picture.ts";

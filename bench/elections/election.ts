@@ -9,7 +9,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
-import { withDeadline } from "../clusters/trial.ts";
+import { withDeadline } from "../clusters/waits.ts";
 import { WorkerCluster } from "../clusters/worker-cluster.ts";
 import { type BenchBroker, isGiven, sizeOf } from "../harness/arguments.ts";
 import type { Bench, BenchRun } from "../harness/bench.ts";

@@ -2,16 +2,15 @@
  * Measures the time from a fault until another node leads, until it holds its lease, and until a writing client gets
  * its next response. The last is split into noticing the fault, voting, and the first commit.
  *
- * `clusters/trial.ts` defines a trial. Each case has its own cluster and one uncounted warm-up trial. A failed trial
- * ends the benchmark, because skipping it would hide the worst result.
+ * `src/lab/timing/trial.ts` defines a trial. Each case has its own cluster and one uncounted warm-up trial. A failed
+ * trial ends the benchmark, because skipping it would hide the worst result.
  */
 
 import { findNatsServer } from "../../src/lab/broker/nats-server.ts";
-import type { FailoverMoments } from "../../src/lab/timing/simulated-failovers.ts";
+import { type LeaderFailure, type Trial, type TrialFault, withRest } from "../../src/lab/timing/trial.ts";
+import { type LiveCase, runLiveTrials } from "../clusters/live-trials.ts";
 import { ProcessCluster } from "../clusters/process-cluster.ts";
-import { pause, runTrial, type TrialCluster, type TrialFault } from "../clusters/trial.ts";
 import { WorkerCluster, type WorkerClusterOptions } from "../clusters/worker-cluster.ts";
-import { WritingClient } from "../clusters/writing-client.ts";
 import { type BenchBroker, type BenchOptions, isGiven, sizeOf } from "../harness/arguments.ts";
 import type { Bench, BenchRun } from "../harness/bench.ts";
 import type { CaseTitle } from "../harness/label.ts";
@@ -23,21 +22,17 @@ import { stepDurationsOf } from "./estimate.ts";
 import { recordFailover, recordPhases, TO_LEADER } from "./failover-record.ts";
 import { simulatedFailover } from "./simulated-failover.ts";
 
-/** This exceeds all the timeouts below, so no fault ends by itself during a trial. */
-const LASTING_MS = 30_000;
 const BROKER_DOWN_MS = 100;
-/** The pause after a restart. The cases without hints skip it, because their timeouts dwarf its effect. */
+/**
+ * The pause after a restart, because a restarted thread takes CPU from the others while V8 compiles its code. The cases
+ * without hints skip it, because their timeouts dwarf its effect.
+ */
 const SETTLING_MS = 1_500;
 const NO_HINTS = { connectionEnds: false, noResponders: false };
 
-interface Setup {
-  readonly trialCluster: TrialCluster;
-  readonly fault: TrialFault;
-}
-
 interface FailoverCase {
   readonly title: CaseTitle;
-  setUp(nodes: number, broker: BenchBroker, setting?: BenchSetting): Promise<Setup>;
+  setUp(nodes: number, broker: BenchBroker, setting?: BenchSetting): Promise<LiveCase>;
 }
 
 const timing = (electionTimeoutMinMs: number, electionTimeoutMaxMs: number, heartbeatMs: number) => ({
@@ -46,54 +41,34 @@ const timing = (electionTimeoutMinMs: number, electionTimeoutMaxMs: number, hear
   heartbeatMs,
 });
 
-type FaultOf = (trialCluster: WorkerCluster) => TrialFault;
+type FaultOf = (cluster: WorkerCluster) => TrialFault;
 
-const crashAtOnce: FaultOf = ({ cluster }) => ({
-  do: (leader) => cluster.node(leader).crash(),
-  heal: (leader) => cluster.node(leader).restart(),
+const failing =
+  (failure: LeaderFailure): FaultOf =>
+  ({ trials }) =>
+    trials.faultOf(failure);
+
+const crash: FaultOf = ({ trials }) => withRest(trials.faultOf("crash"), trials.time, SETTLING_MS);
+
+const brokerRestarted: FaultOf = ({ cluster, trials }) => ({
+  do: () => cluster.broker.restart(BROKER_DOWN_MS),
+  heal: () => trials.heal(),
 });
-
-const crash: FaultOf = (trialCluster) => settling(crashAtOnce(trialCluster));
-
-/** Pauses after the repair, because a restarted thread takes CPU from the others while V8 compiles its code. */
-const settling = (fault: TrialFault): TrialFault => ({
-  ...fault,
-  async heal(leader) {
-    await fault.heal(leader);
-    await pause(SETTLING_MS);
-  },
-});
-
-const whileIdle =
-  (faultOf: FaultOf): FaultOf =>
-  (trialCluster) => ({ ...faultOf(trialCluster), isIdle: true });
-
-const healed =
-  (fault: (trialCluster: WorkerCluster, leader: string) => Promise<void>): FaultOf =>
-  (trialCluster) => ({ do: (leader) => fault(trialCluster, leader), heal: () => trialCluster.heal() });
-
-const lasting = { forMs: LASTING_MS, force: true };
-
-const paused = healed(({ cluster }, leader) => cluster.node(leader).pause(LASTING_MS, lasting));
-const cutOut = healed(({ cluster }, leader) => cluster.link(leader, null).cut(lasting));
-const cutIn = healed(({ cluster }, leader) => cluster.link(null, leader).cut(lasting));
-const disconnected = healed(({ cluster }, leader) => cluster.node(leader).disconnect(LASTING_MS, lasting));
-const brokerRestarted = healed(({ cluster }) => cluster.broker.restart(BROKER_DOWN_MS));
 
 const workers = (
   title: CaseTitle,
   faultOf: FaultOf,
-  own: Omit<Partial<WorkerClusterOptions>, "nodes"> = {},
+  { isIdle = false, ...own }: Omit<Partial<WorkerClusterOptions>, "nodes"> & Pick<LiveCase, "isIdle"> = {},
 ): FailoverCase => ({
   title,
   async setUp(nodes, broker, setting) {
-    const trialCluster = await WorkerCluster.open({ nodes, broker, ...setting?.cluster, ...own });
-    return { trialCluster, fault: faultOf(trialCluster) };
+    const cluster = await WorkerCluster.open({ nodes, broker, ...setting?.cluster, ...own });
+    return { cluster, fault: faultOf(cluster), isIdle };
   },
 });
 
 const byTimeout = (min: number, max: number, heartbeatMs: number): FailoverCase =>
-  workers(benchText("failover.timeout", { min, max, heartbeatMs }), crashAtOnce, {
+  workers(benchText("failover.timeout", { min, max, heartbeatMs }), failing("crash"), {
     timing: timing(min, max, heartbeatMs),
     hints: NO_HINTS,
   });
@@ -104,28 +79,23 @@ const CASES: Readonly<Record<string, FailoverCase>> = {
   kill: {
     title: benchText("failover.kill"),
     async setUp(nodes, broker) {
-      const trialCluster = await ProcessCluster.open(nodes, broker);
-      return {
-        trialCluster,
-        fault: settling({
-          do: (leader) => trialCluster.kill(leader),
-          heal: async (leader) => trialCluster.start(leader),
-        }),
-      };
+      const cluster = await ProcessCluster.open(nodes, broker);
+      const kill: TrialFault = { do: (leader) => cluster.kill(leader), heal: (leader) => cluster.start(leader) };
+      return { cluster, fault: withRest(kill, cluster.trials.time, SETTLING_MS) };
     },
   },
-  pause: workers(benchText("failover.pause"), paused),
-  "cut-out": workers(benchText("failover.cut-out"), cutOut),
-  "cut-in": workers(benchText("failover.cut-in"), cutIn),
-  "nats-lost": workers(benchText("failover.nats-lost"), disconnected),
+  pause: workers(benchText("failover.pause"), failing("pause")),
+  "cut-out": workers(benchText("failover.cut-out"), failing("cut-out")),
+  "cut-in": workers(benchText("failover.cut-in"), failing("cut-in")),
+  "nats-lost": workers(benchText("failover.nats-lost"), failing("nats-lost")),
   "nats-restart": workers(benchText("failover.nats-restart", { ms: BROKER_DOWN_MS }), brokerRestarted),
   "crash-503": workers(benchText("failover.crash-503"), crash, { broker: "plain" }),
-  "crash-503-idle": workers(benchText("failover.crash-503-idle"), whileIdle(crash), { broker: "plain" }),
+  "crash-503-idle": workers(benchText("failover.crash-503-idle"), crash, { broker: "plain", isIdle: true }),
   "timeout-500": byTimeout(500, 1000, 100),
   "timeout-150": byTimeout(150, 300, 30),
   "timeout-50": byTimeout(50, 100, 10),
   "timeout-12": byTimeout(12, 24, 3),
-  "pause-idle": workers(benchText("failover.pause-idle"), whileIdle(paused)),
+  "pause-idle": workers(benchText("failover.pause-idle"), failing("pause"), { isIdle: true }),
 };
 
 /**
@@ -192,40 +162,23 @@ export function estimateFailoverMs(options: BenchOptions): number {
 async function benchFailover(run: BenchRun): Promise<void> {
   const { options, signal } = run;
   if (options.peers.length > 0) return contestElections(run);
-  const finished: [CaseTitle, FailoverMoments][] = [];
+  const finished: [CaseTitle, Trial][] = [];
   try {
     for (const name of options.cases) {
       const one = CASES[name];
       if (one === undefined || signal.aborted) return;
-      if (PROBED_CASES.includes(name) && (await findNatsServer()) === null)
+      if (PROBED_CASES.includes(name) && (await findNatsServer()) === null) {
         run.note(benchText("noNatsServer", { name }));
-      else
-        await runCase(run, one, (trial) => {
-          recordFailover(run, one.title, trial);
-          run.progress(finished.push([one.title, trial]), options.cases.length * options.trials);
-        });
+        continue;
+      }
+      const liveCase = await one.setUp(sizeOf(options), options.broker, options.setting);
+      await runLiveTrials(liveCase, options.trials, signal, (trial) => {
+        recordFailover(run, one.title, trial);
+        run.progress(finished.push([one.title, trial]), options.cases.length * options.trials);
+      });
     }
   } finally {
     // The phases come last, because programs find the other results in the JSON by their position.
     for (const [title, trial] of finished) recordPhases(run, title, trial);
-  }
-}
-
-async function runCase(
-  { options, signal }: BenchRun,
-  one: FailoverCase,
-  onTrial: (trial: FailoverMoments) => void,
-): Promise<void> {
-  const { trialCluster, fault } = await one.setUp(sizeOf(options), options.broker, options.setting);
-  const writer = await WritingClient.open(trialCluster);
-  try {
-    await runTrial(trialCluster, writer, fault, signal);
-    for (let trial = 1; trial <= options.trials && !signal.aborted; trial += 1) {
-      const { writes, ...moments } = await runTrial(trialCluster, writer, fault, signal);
-      onTrial({ ...moments, wroteMs: writes?.wroteMs ?? null });
-    }
-  } finally {
-    await writer.close();
-    await trialCluster.close();
   }
 }

@@ -22,9 +22,10 @@
  */
 
 import type { Cluster } from "../../src/lab/cluster/cluster.ts";
+import { failOver, type Trial } from "../../src/lab/timing/trial.ts";
 import { connectKv } from "../../src/lib/client/session/connect.ts";
 import { CLUSTER } from "../clusters/program.ts";
-import { type KnownLeader, pause, withDeadline } from "../clusters/trial.ts";
+import { DEADLINE_MS, pause, unlessAborted } from "../clusters/waits.ts";
 import { WorkerCluster } from "../clusters/worker-cluster.ts";
 import { sizeOf } from "../harness/arguments.ts";
 import type { Bench, BenchRun } from "../harness/bench.ts";
@@ -138,27 +139,25 @@ async function runCurve(
   }
 }
 
-interface Downtime {
-  readonly ledMs: number;
-  readonly lostTerms: number;
-}
-
 /** Repeats the trial if the leader changes by itself before the crash. */
 async function trialOf(
   trialCluster: WorkerCluster,
   write: () => Promise<void>,
   delayMs: readonly [number, number],
   signal: AbortSignal,
-): Promise<Downtime> {
-  const { cluster } = trialCluster;
+): Promise<Trial> {
+  const { cluster, trials } = trialCluster;
+  // The node restarts only after the faults of the links have ended.
+  const fault = { ...trials.faultOf("crash"), heal: () => undefined };
+  const plan = { fault, needsLease: false, patienceMs: DEADLINE_MS };
   for (;;) {
     await cluster.link(null, null).delay(...delayMs, LASTING);
-    const leader = await withDeadline("a healthy cluster", trialCluster.healthy(), signal);
+    const leader = await unlessAborted(trialCluster.healthy(), signal);
     try {
       await leaveBehind(cluster, leader.node, write);
       // Wait until a heartbeat has reset all timers, and then for a random part of the interval.
-      await pause((1 + Math.random()) * trialCluster.heartbeatMs + delayMs[1]);
-      if (trialCluster.isStillLeader(leader)) return await crash(trialCluster, leader, signal);
+      await pause((1 + Math.random()) * trials.heartbeatMs + delayMs[1]);
+      if (trials.isStillLeader(leader)) return await unlessAborted(failOver(trials, leader, plan), signal);
     } finally {
       await cluster.heal();
       await cluster.node(leader.node).restart();
@@ -171,17 +170,4 @@ async function leaveBehind(cluster: Cluster, leader: string, write: () => Promis
   const behind = cluster.nodeIds.filter((id) => id !== leader).slice(0, 2);
   for (const id of behind) await cluster.link(leader, id).block("AppendEntries", LASTING);
   for (let count = 0; count < ENTRIES_MISSED; count += 1) await write().catch(() => undefined);
-}
-
-async function crash(trialCluster: WorkerCluster, leader: KnownLeader, signal: AbortSignal): Promise<Downtime> {
-  const next = trialCluster.next(leader);
-  try {
-    const startedMs = performance.now();
-    const crashed = trialCluster.cluster.node(leader.node).crash();
-    const led = await withDeadline("a new leader", next.led, signal);
-    await crashed;
-    return { ledMs: led.atMs - startedMs, lostTerms: led.term - leader.term - 1 };
-  } finally {
-    next.close();
-  }
 }

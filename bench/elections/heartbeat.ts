@@ -15,7 +15,7 @@ import type { Cluster } from "../../src/lab/cluster/cluster.ts";
 import { decodeRecording, type RecordedStep } from "../../src/lib/operations/diagnostics/recorder/recording.ts";
 import { idleCorePercent } from "../clusters/idle-cpu.ts";
 import { cpuUsOf } from "../clusters/scratch.ts";
-import { pause } from "../clusters/trial.ts";
+import { pause } from "../clusters/waits.ts";
 import { WorkerCluster } from "../clusters/worker-cluster.ts";
 import { type BenchOptions, sizeOf } from "../harness/arguments.ts";
 import type { Bench, BenchRun } from "../harness/bench.ts";
@@ -111,7 +111,8 @@ async function gaps(run: BenchRun, name: Extract<CaseName, "idle" | "busy">, sec
   let changes = 0;
   try {
     opened = await WorkerCluster.open({ ...settings, ...options.setting?.cluster });
-    const { cluster, heartbeatMs } = opened;
+    const { cluster } = opened;
+    const { heartbeatMs } = opened.trials;
     const leader = await cluster.waitForLeader();
     await pause(SETTLE_SECONDS * SECOND_MS);
     const followers = cluster.nodeIds.filter((id) => id !== leader);

@@ -5,7 +5,8 @@
 import { once } from "node:events";
 import { availableParallelism } from "node:os";
 import { formatSpan } from "../../src/i18n/format.ts";
-import type { FailoverMoments, FailoversTask } from "../../src/lab/timing/simulated-failovers.ts";
+import type { FailoversTask } from "../../src/lab/timing/simulated-failovers.ts";
+import type { Trial } from "../../src/lab/timing/trial.ts";
 import { sizeOf } from "../harness/arguments.ts";
 import type { BenchPart, BenchRun, BenchSimulation } from "../harness/bench.ts";
 import { benchText } from "../harness/messages.ts";
@@ -56,9 +57,9 @@ async function simulate<Part extends BenchPart>(
   note(benchText("simulated.plan", { count: total, threads, span }));
 
   const { simulationPool } = await import("../../src/lab/simulator/search/pool.ts");
-  const pool = simulationPool<FailoversTask, FailoverMoments[]>(threads);
+  const pool = simulationPool<FailoversTask, Trial[]>(threads);
   const stopped = (signal.aborted ? Promise.resolve() : once(signal, "abort")).then(() => []);
-  const running: (Batch<Part> & { readonly trials: Promise<FailoverMoments[]> })[] = [];
+  const running: (Batch<Part> & { readonly trials: Promise<Trial[]> })[] = [];
   const failed = new Set<Part>();
   let done = 0;
   const recordOldest = async (): Promise<void> => {

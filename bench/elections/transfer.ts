@@ -1,12 +1,12 @@
 /**
  * Measures a leadership transfer: its duration, and the longest wait of a client that writes continuously. That wait
- * includes one ordinary write, so the client's usual wait is recorded too. `clusters/trial.ts` defines a trial.
+ * includes one ordinary write, so the client's usual wait is recorded too.
+ * `src/lab/timing/trial.ts` defines a trial.
  */
 
 import { isGraftError } from "../../src/lib/errors.ts";
-import { runTrial } from "../clusters/trial.ts";
+import { runLiveTrials } from "../clusters/live-trials.ts";
 import { WorkerCluster } from "../clusters/worker-cluster.ts";
-import { WritingClient } from "../clusters/writing-client.ts";
 import { sizeOf } from "../harness/arguments.ts";
 import type { Bench, BenchRun } from "../harness/bench.ts";
 import { rowsUnder } from "../harness/label.ts";
@@ -38,7 +38,6 @@ export const transferBench: Bench = {
 async function benchTransfer({ options, record, signal, progress }: BenchRun): Promise<void> {
   const nodes = sizeOf(options);
   const trialCluster = await WorkerCluster.open({ nodes, broker: options.broker });
-  const writer = await WritingClient.open(trialCluster);
   const { cluster } = trialCluster;
   const handOver = {
     do: (leader: string) => untilTaken(() => cluster.node(leader).transferLeadership(), signal),
@@ -50,21 +49,15 @@ async function benchTransfer({ options, record, signal, progress }: BenchRun): P
   const gap = record.spread(`longest wait of a client for an answer meanwhile, ${which}`, "ms", row("row.longestWait"));
   const usual = record.spread("its usual wait", "ms", row("row.usualWait"));
   const added = record.spread("the longest less the usual", "ms", row("row.addedWait"));
-  try {
-    await runTrial(trialCluster, writer, handOver, signal);
-    for (let trial = 1; trial <= options.trials && !signal.aborted; trial += 1) {
-      const { ledMs, writes } = await runTrial(trialCluster, writer, handOver, signal);
-      led.add(ledMs);
-      if (writes === null) continue;
-      gap.add(writes.gapMs);
-      usual.add(writes.usualGapMs);
-      added.add(Math.max(0, writes.gapMs - writes.usualGapMs));
-      progress(trial, options.trials);
-    }
-  } finally {
-    await writer.close();
-    await trialCluster.close();
-  }
+  let done = 0;
+  await runLiveTrials({ cluster: trialCluster, fault: handOver }, options.trials, signal, ({ ledMs, writes }) => {
+    led.add(ledMs);
+    if (writes === null) return;
+    gap.add(writes.gapMs);
+    usual.add(writes.usualGapMs);
+    added.add(Math.max(0, writes.gapMs - writes.usualGapMs));
+    progress(++done, options.trials);
+  });
 }
 
 /**

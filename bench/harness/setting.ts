@@ -15,7 +15,12 @@ import {
 } from "../../src/cli/commands/timing/arguments.ts";
 import { heartbeatCell, lossPercentOf } from "../../src/cli/commands/timing/report.ts";
 import { DEFAULT_SETTING, heartbeatsToTry } from "../../src/lab/timing/choice.ts";
-import { type TimingConditions, type TimingSetting, usedHeartbeatMs } from "../../src/lab/timing/conditions.ts";
+import {
+  NO_CONDITIONS,
+  type TimingConditions,
+  type TimingSetting,
+  usedHeartbeatMs,
+} from "../../src/lab/timing/conditions.ts";
 import { defaultLeaseMs } from "../../src/lib/node/options.ts";
 import type { DurationRange } from "../../src/lib/platform/duration.ts";
 import { DEFAULT_TIMING, type Timing } from "../../src/lib/raft/core/types.ts";
@@ -47,8 +52,6 @@ export const SETTING_FLAGS: readonly Flag[] = [
   timingFlag("lease", "TIME", null, "lease"),
   ...conditionFlags(),
 ];
-
-const NO_CONDITIONS = timingConditionsOf(new GivenValues(new Map(), SETTING_FLAGS, {}));
 
 /**
  * Takes one value for each flag. Returns null if none of the flags is given. `obstaclesOf` checks whether the result

@@ -11,7 +11,7 @@ import { serveJob } from "../clusters/job-process.ts";
 import { ProcessCluster } from "../clusters/process-cluster.ts";
 import { CLUSTER } from "../clusters/program.ts";
 import { residentMibOf, Scratch, until } from "../clusters/scratch.ts";
-import { pause } from "../clusters/trial.ts";
+import { pause } from "../clusters/waits.ts";
 import { type Calls, measureCalls } from "../systems/deployed/calls.ts";
 import { etcdSystem } from "../systems/deployed/etcd.ts";
 import { HEALTHY_MS_MAX } from "../systems/deployed/system.ts";

@@ -7,7 +7,7 @@ import { tuneGarbageCollection } from "../../src/lab/cluster/memory.ts";
 import { idleCorePercent } from "../clusters/idle-cpu.ts";
 import { serveJob } from "../clusters/job-process.ts";
 import { cpuUsOf, residentMibOf } from "../clusters/scratch.ts";
-import { pause } from "../clusters/trial.ts";
+import { pause } from "../clusters/waits.ts";
 import { warmUp } from "../systems/peers/contest.ts";
 import { drive } from "../systems/peers/load.ts";
 import { type Ours, startOurs } from "../systems/peers/ours.ts";

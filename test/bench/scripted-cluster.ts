@@ -113,6 +113,7 @@ function threadCluster(size: number) {
     report: async () => elections.reportOf(id),
     isLeader: () => isLeaseHeld && id === elections.leader,
     lead: (work) => elections.leased.then(() => work({ fencingToken: elections.term })),
+    setDistance: nothing,
     dumpRecording: async () => import.meta.filename,
   });
   return {

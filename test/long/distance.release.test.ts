@@ -3,14 +3,15 @@
  * quarter of the round trip in each direction.
  */
 import { expect, onTestFinished, test } from "vitest";
+import { startWriter } from "../../bench/clusters/live-trials.ts";
 import { CLUSTER } from "../../bench/clusters/program.ts";
-import { pause } from "../../bench/clusters/trial.ts";
-import { WritingClient } from "../../bench/clusters/writing-client.ts";
+import { pause } from "../../bench/clusters/waits.ts";
 import { LongLine } from "../../bench/systems/degraded/long-line.ts";
 import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
-import { imposeConditions } from "../../src/lab/timing/live.ts";
+import { imposeConditions } from "../../src/lab/timing/live-cluster.ts";
 import { simulateFailovers } from "../../src/lab/timing/simulated-failovers.ts";
+import { RealTime } from "../../src/lab/timing/trial-time.ts";
 import { settledLeader } from "../support/live-cluster.ts";
 import { SEED } from "../support/seed.ts";
 import { missingTools, skipNoteFor } from "../support/tools.ts";
@@ -43,7 +44,7 @@ async function liveCrashes(network: "real" | "modelled", { hasEvents }: { hasEve
   await settledLeader(cluster);
   if (network === "real") line.delayMs = RTT_MS / 4;
   else await imposeConditions(cluster, conditions);
-  const writer = hasEvents ? await WritingClient.open({ servers: [server.url], close: () => cluster.close() }) : null;
+  const writer = hasEvents ? await startWriter([server.url], new RealTime(new AbortController().signal)) : null;
   try {
     const trials = [];
     while (trials.length < TRIALS) trials.push(await crashLeader(cluster));

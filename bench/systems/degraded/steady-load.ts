@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { within } from "../../../src/lib/platform/deadline.ts";
-import { pause } from "../../clusters/trial.ts";
+import { pause } from "../../clusters/waits.ts";
 import type { StoreClient } from "../deployed/system.ts";
 import { keyName } from "../peers/peer.ts";
 

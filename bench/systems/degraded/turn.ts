@@ -5,7 +5,7 @@
 
 import { serveJob } from "../../clusters/job-process.ts";
 import { Scratch } from "../../clusters/scratch.ts";
-import { pause } from "../../clusters/trial.ts";
+import { pause } from "../../clusters/waits.ts";
 import { type Deployment, DIRECT, MEMBERS, type Route } from "../deployed/system.ts";
 import { SYSTEMS } from "../deployed/turn.ts";
 import { LongLine } from "./long-line.ts";

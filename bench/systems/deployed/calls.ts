@@ -1,7 +1,7 @@
 /** Keeps a number of calls outstanding for a while, and times them. A failed call ends the benchmark. */
 
 import { cpuUsOf } from "../../clusters/scratch.ts";
-import { pause } from "../../clusters/trial.ts";
+import { pause } from "../../clusters/waits.ts";
 import { Samples } from "../../harness/samples.ts";
 import { type Deployment, serverPidsOf } from "./system.ts";
 

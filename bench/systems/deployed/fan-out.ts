@@ -4,7 +4,7 @@
  */
 import { numberedValue, numberOf, times } from "../../../src/lab/workload/greedy/load-client.ts";
 import { sharedController } from "../../../src/lib/platform/signals.ts";
-import { withDeadline } from "../../clusters/trial.ts";
+import { withDeadline } from "../../clusters/waits.ts";
 import { type CountedCalls, measureDeployedCalls, warmUpMs } from "./calls.ts";
 import type { Deployment } from "./system.ts";
 

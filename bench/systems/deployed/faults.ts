@@ -2,7 +2,7 @@
  * Measures the longest wait of a client that writes one value after another while the leader's process gets a signal.
  */
 import { within } from "../../../src/lib/platform/deadline.ts";
-import { pause } from "../../clusters/trial.ts";
+import { pause } from "../../clusters/waits.ts";
 import { type Deployment, HEALTHY_MS_MAX, MEMBERS } from "./system.ts";
 
 /** If the client does not retry by itself, the writer repeats a put that is unanswered for this long. */

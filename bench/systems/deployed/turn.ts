@@ -8,7 +8,7 @@ import { idleCorePercent } from "../../clusters/idle-cpu.ts";
 import { serveJob } from "../../clusters/job-process.ts";
 import { ProcessCluster } from "../../clusters/process-cluster.ts";
 import { cpuUsOfOther, residentMibOf, Scratch } from "../../clusters/scratch.ts";
-import { pause } from "../../clusters/trial.ts";
+import { pause } from "../../clusters/waits.ts";
 import { summarise } from "../../harness/summary.ts";
 import { KEYS, keyName } from "../peers/peer.ts";
 import { type CountedCalls, type LoadCall, measureDeployedCalls, warmUpMs } from "./calls.ts";
@@ -195,7 +195,7 @@ async function measureHandOver(turn: Turn): Promise<void> {
   const cluster = await ProcessCluster.open(MEMBERS, "nats-server", program);
   const gapsMs: number[] = [];
   while (gapsMs.length < turn.trials * HAND_OVERS_PER_TRIAL) {
-    await pause(cluster.heartbeatMs * (3 + Math.random()));
+    await pause(cluster.trials.heartbeatMs * (3 + Math.random()));
     gapsMs.push(await cluster.handOver(await cluster.healthy()));
   }
   await cluster.close();

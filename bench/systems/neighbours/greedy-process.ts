@@ -7,7 +7,7 @@ import type { LoadClient } from "../../../src/lab/workload/greedy/load-client.ts
 import { reasonOf } from "../../../src/lib/errors.ts";
 import { sharedController } from "../../../src/lib/platform/signals.ts";
 import { serveJob } from "../../clusters/job-process.ts";
-import { pause } from "../../clusters/trial.ts";
+import { pause } from "../../clusters/waits.ts";
 import { connectGraft } from "../deployed/graft.ts";
 import { SYSTEMS, type SystemName } from "../deployed/turn.ts";
 

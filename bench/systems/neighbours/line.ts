@@ -5,7 +5,7 @@
  */
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
-import { pause } from "../../clusters/trial.ts";
+import { pause } from "../../clusters/waits.ts";
 
 /** The buffer holds what the line carries in this time. */
 const BUFFER_MS = 50;

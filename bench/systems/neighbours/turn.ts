@@ -8,7 +8,7 @@ import { times } from "../../../src/lab/workload/greedy/load-client.ts";
 import { realClock } from "../../../src/lib/platform/real-clock.ts";
 import { runJob, serveJob } from "../../clusters/job-process.ts";
 import { Scratch } from "../../clusters/scratch.ts";
-import { pause } from "../../clusters/trial.ts";
+import { pause } from "../../clusters/waits.ts";
 import { measureCalls } from "../deployed/calls.ts";
 import { type Deployment, DIRECT, MEMBERS } from "../deployed/system.ts";
 import { SYSTEMS, type SystemName } from "../deployed/turn.ts";

@@ -3,7 +3,7 @@
  * them as the same distance and the same faults.
  */
 import { cappedHeartbeatMs } from "../../lib/raft/core/extensions/lease.ts";
-import type { NodeId, Timing } from "../../lib/raft/core/types.ts";
+import { holderMarginMs, type NodeId, type Timing } from "../../lib/raft/core/types.ts";
 import type { Fault } from "../faults/fault.ts";
 import type { Distance } from "../faults/node-faults.ts";
 
@@ -16,9 +16,28 @@ export interface TimingConditions extends Distance {
   readonly pauseEveryMs: number;
 }
 
+export const NO_CONDITIONS: TimingConditions = {
+  rttMs: 0,
+  jitterMs: 0,
+  loss: 0,
+  syncMs: 0,
+  pauseMs: 0,
+  pauseEveryMs: 60_000,
+};
+
 export interface TimingSetting extends Omit<Timing, "earlyStartStepMs"> {
   readonly leaseMs: number;
 }
+
+export interface TimedCluster {
+  readonly nodes: number;
+  readonly conditions: TimingConditions;
+  readonly setting: TimingSetting;
+}
+
+/** A lease runs from the sending of a heartbeat, and begins only when the responses have arrived. */
+export const canHoldLease = (leaseMs: number, { rttMs }: TimingConditions): boolean =>
+  rttMs < leaseMs - holderMarginMs(leaseMs);
 
 /**
  * Returns the interval at which the leader really sends heartbeats, to a tenth of a ms. It is at

@@ -3,14 +3,12 @@
  * results can be compared.
  */
 import type { Graft } from "../../lib/client/graft.ts";
-import { type TimingConditions, type TimingSetting, usedHeartbeatMs } from "./conditions.ts";
+import { type TimedCluster, type TimingSetting, usedHeartbeatMs } from "./conditions.ts";
 import { LockHolder, outlastsSplitVote } from "./holder.ts";
 import { atShare } from "./percentile.ts";
+import { type LeaderFailure, runTrial, type TrialCluster, type TrialFault, TrialTimeout } from "./trial.ts";
 
-export interface TimingTask {
-  readonly nodes: number;
-  readonly conditions: TimingConditions;
-  readonly setting: TimingSetting;
+export interface TimingTask extends TimedCluster {
   /** For how long the cluster is watched while no node fails. */
   readonly durationMs: number;
   /** The number of failovers of each kind. */
@@ -24,26 +22,19 @@ export interface TimingTask {
   readonly isInFull?: boolean;
 }
 
-export type LeaderFailure = "crash" | "pause";
-
 export interface MeasuredCluster {
+  readonly trials: TrialCluster;
   /** The highest term of any node. */
   readonly term: number;
-  /** The total time so far for which no node has held the lease. */
+  /** Grows by the time within `watch` for which no node holds the lease. */
   readonly unleasedMs: number;
-  readonly nowMs: number;
   /** The messages that the nodes have received so far, or null if they are not counted. */
   readonly messages: number | null;
-  random(): number;
   /** Connects a client with default options, as far from the nodes as those are from each other. */
   connect(): Promise<Graft>;
-  pass(forMs: number): Promise<void>;
-  /** Begins a small write, so that the disks take part. */
-  write(): void;
-  /** Waits until all nodes follow one leader, and returns false if that takes longer than `withinMs`. */
-  settle(withinMs: number): Promise<boolean>;
-  /** Fails the leader, and repairs it afterwards. Returns the time until another node led, or null if none did. */
-  failOver(failure: LeaderFailure, withinMs: number): Promise<number | null>;
+  /** Begins a small write, so that the disks take part, and lets the time pass. */
+  watch(forMs: number): Promise<void>;
+  faultOf(failure: LeaderFailure): TrialFault;
 }
 
 /** The percentiles are null if no trial ended with a new leader. */
@@ -60,7 +51,7 @@ export interface FailoverTimes {
  */
 export type Flaw = "elections" | "lease" | "failover" | "lock";
 
-export interface TimingResult extends Record<LeaderFailure, FailoverTimes> {
+export interface TimingResult extends Record<"crash" | "pause", FailoverTimes> {
   readonly setting: TimingSetting;
   /** The interval at which heartbeats were sent. It is less than `setting.heartbeatMs` if the lease caps it. */
   readonly usedHeartbeatMs: number;
@@ -116,7 +107,7 @@ export async function measureTiming(
     const samplesMs: number[] = [];
     while (samplesMs.length < (isCutShort() ? Math.min(trials, REJECTED_TRIALS) : trials)) {
       if (!(await takeLock(cluster, task, holder)) || holder.losses > 0) flaws.add("lock");
-      const tookMs = (await rest(cluster, task)) ? await cluster.failOver(failure, patienceMsOf(task)) : null;
+      const tookMs = (await rest(cluster, task)) ? await timeFailover(cluster, task, failure) : null;
       if (tookMs === null) {
         flaws.add("failover");
         break;
@@ -145,25 +136,40 @@ export async function measureTiming(
 const patienceMsOf = ({ setting }: TimingTask): number =>
   Math.max(PATIENCE_MS_MIN, PATIENCE_TIMEOUTS * setting.electionTimeoutMaxMs);
 
-/** Ends at a random moment between two heartbeats, after a new leader has had time to take its lease. */
-async function rest(cluster: MeasuredCluster, task: TimingTask): Promise<boolean> {
+/** Gives a new leader the time to take its lease, and a client the time to renew its own. */
+async function rest({ trials }: MeasuredCluster, task: TimingTask): Promise<boolean> {
   const { setting, conditions } = task;
-  if (!(await cluster.settle(patienceMsOf(task)))) return false;
-  await cluster.pass(setting.electionTimeoutMinMs + conditions.rttMs + cluster.random() * setting.heartbeatMs);
-  return cluster.settle(patienceMsOf(task));
+  if ((await trials.settle(patienceMsOf(task))) === null) return false;
+  await trials.time.pass(setting.electionTimeoutMinMs + conditions.rttMs + setting.heartbeatMs);
+  return (await trials.settle(patienceMsOf(task))) !== null;
 }
 
-async function takeLock(cluster: MeasuredCluster, task: TimingTask, holder: LockHolder): Promise<boolean> {
-  const untilMs = cluster.nowMs + patienceMsOf(task);
-  while (!holder.hold() && cluster.nowMs < untilMs) await cluster.pass(task.setting.heartbeatMs);
+/** Returns the time until another node led, or null if none did. */
+async function timeFailover(
+  cluster: MeasuredCluster,
+  task: TimingTask,
+  failure: LeaderFailure,
+): Promise<number | null> {
+  const plan = { fault: cluster.faultOf(failure), needsLease: false, patienceMs: patienceMsOf(task) };
+  try {
+    return (await runTrial(cluster.trials, plan)).ledMs;
+  } catch (error) {
+    if (error instanceof TrialTimeout) return null;
+    throw error;
+  }
+}
+
+async function takeLock({ trials: { time } }: MeasuredCluster, task: TimingTask, holder: LockHolder): Promise<boolean> {
+  const untilMs = time.nowMs + patienceMsOf(task);
+  while (!holder.hold() && time.nowMs < untilMs) await time.pass(task.setting.heartbeatMs);
   return holder.hold();
 }
 
 async function idleMessageRate(cluster: MeasuredCluster, forMs: number): Promise<number | null> {
   if (cluster.messages === null) return null;
-  await cluster.settle(forMs);
+  await cluster.trials.settle(forMs);
   const before = cluster.messages;
-  await cluster.pass(forMs);
+  await cluster.trials.time.pass(forMs);
   return ((cluster.messages - before) * 1000) / forMs;
 }
 
@@ -172,11 +178,11 @@ async function watch(
   { durationMs, isForClients, isInFull, setting, conditions }: TimingTask,
   onProgress: (share: number) => void,
 ): Promise<Pick<TimingResult, "watchedMs" | "falseElections" | "falseElectionsPerHour" | "leaseShare">> {
-  const before = { term: cluster.term, unleasedMs: cluster.unleasedMs, nowMs: cluster.nowMs };
+  const { time } = cluster.trials;
+  const before = { term: cluster.term, unleasedMs: cluster.unleasedMs, nowMs: time.nowMs };
   for (;;) {
-    cluster.write();
-    await cluster.pass(Math.min(WRITE_EVERY_MS, before.nowMs + durationMs - cluster.nowMs));
-    const watchedMs = Math.round(cluster.nowMs - before.nowMs);
+    await cluster.watch(Math.min(WRITE_EVERY_MS, before.nowMs + durationMs - time.nowMs));
+    const watchedMs = Math.round(time.nowMs - before.nowMs);
     const unleasedMs = Math.round(cluster.unleasedMs - before.unleasedMs);
     const elections = cluster.term - before.term;
     onProgress(Math.min(1, watchedMs / durationMs));

@@ -25,7 +25,11 @@ test.each(["failover --case pause", "transfer"])(
   "the benchmark `%s` closes its cluster if its client cannot connect",
   async (line) => {
     const close = vi.fn(async () => undefined);
-    vi.spyOn(WorkerCluster, "open").mockResolvedValue({ servers: [], close } as unknown as WorkerCluster);
+    vi.spyOn(WorkerCluster, "open").mockResolvedValue({
+      servers: [],
+      trials: { faultOf: vi.fn() },
+      close,
+    } as unknown as WorkerCluster);
     const { out } = await runBenches([...line.split(" "), "--nodes", "3,5"], { failover, transfer: transferBench });
     expect(out).toContain("Invalid servers");
     expect(close).toHaveBeenCalledTimes(2);

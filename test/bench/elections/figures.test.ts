@@ -47,7 +47,7 @@ describe("`failover` shows the time of each phase and the share of split votes",
       Array.from({ length: trials }, (_, trial) => ({
         noticedMs: 120,
         ledMs: 150,
-        wroteMs: 190,
+        writes: { wroteMs: 190 },
         leasedMs: 310,
         lostTerms: trial < 5 ? 3 : 0,
       }));
@@ -70,10 +70,10 @@ test("`transfer` shows the time to the new leader, and a client's longest, usual
   const { figures, progress } = await measure("transfer --trials 2");
   expect(figures).toEqual({
     "hand-over to the new leader, 3 nodes, embedded": "150 ms",
-    // Each transfer begins just before a put is answered, so the client has been waiting for 10 ms.
-    "longest wait of a client for an answer meanwhile, 3 nodes, embedded": "200 ms",
+    // Each transfer begins in the middle of a put, so the client has been waiting for 5 ms.
+    "longest wait of a client for an answer meanwhile, 3 nodes, embedded": "195 ms",
     "its usual wait": "10 ms",
-    "the longest less the usual": "190 ms",
+    "the longest less the usual": "185 ms",
   });
   expect(progress).toEqual([0.5, 1]);
 });

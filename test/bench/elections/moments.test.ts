@@ -1,29 +1,12 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { ProcessCluster } from "../../../bench/clusters/process-cluster.ts";
-import { runTrial, type TrialCluster, withDeadline } from "../../../bench/clusters/trial.ts";
+import { withDeadline } from "../../../bench/clusters/waits.ts";
 import { WorkerCluster } from "../../../bench/clusters/worker-cluster.ts";
-import { longestGap, type WritingClient } from "../../../bench/clusters/writing-client.ts";
 import { gapsOf } from "../../../bench/elections/heartbeat.ts";
 import { untilTaken } from "../../../bench/elections/transfer.ts";
 import { type ErrorCode, GraftError } from "../../../src/lib/errors.ts";
 import type { RecordedStep } from "../../../src/lib/operations/diagnostics/recorder/recording.ts";
 import type { Message } from "../../../src/lib/raft/core/message.ts";
-
-describe("the longest wait of a client during a failover", () => {
-  test("is the longest gap between two responses, among the gaps that end after the fault was injected", () => {
-    expect(longestGap([0, 10, 11, 12, 20, 21], 11.5, 12)).toEqual({ beganMs: 12, endedMs: 20 });
-    expect(longestGap([0, 1, 9, 10], 5, 7)).toEqual({ beganMs: 1, endedMs: 9 });
-  });
-
-  test("ignores a gap that began after the new leader was elected", () => {
-    expect(longestGap([0, 10, 20, 29, 120], 11, 25)).toEqual({ beganMs: 10, endedMs: 20 });
-  });
-
-  test("is null if no gap ends after the fault, or if there is only one response", () => {
-    expect(longestGap([0, 10, 11], 12, 13)).toBeNull();
-    expect(longestGap([5], 0, 1)).toBeNull();
-  });
-});
 
 describe("waiting for an event in a benchmark trial", () => {
   const never = new Promise<never>(() => undefined);
@@ -46,48 +29,6 @@ describe("waiting for an event in a benchmark trial", () => {
   });
 });
 
-describe("a failover trial", () => {
-  const never = new Promise<never>(() => undefined);
-
-  test("fails with the fault's error if the fault cannot be injected", async () => {
-    const leader = { node: "n1", term: 1 };
-    const trialCluster: TrialCluster = {
-      servers: [],
-      heartbeatMs: 0,
-      healthy: async () => leader,
-      isStillLeader: () => true,
-      next: () => ({ campaignsAtMs: new Map(), led: never, leased: never, close: () => undefined }),
-      close: async () => undefined,
-    };
-    const writer = { next: async () => undefined, resume: () => undefined } as unknown as WritingClient;
-    const fault = { do: () => Promise.reject(new Error("refused")), heal: async () => undefined };
-    await expect(runTrial(trialCluster, writer, fault, new AbortController().signal)).rejects.toThrow("refused");
-  });
-
-  test("counts the leader's failure as noticed when the first follower starts an election", async () => {
-    const atMs = performance.now() + 1e6;
-    const led = Promise.resolve({ node: "n3", term: 2, atMs });
-    const campaignsAtMs = new Map(Object.entries({ n1: atMs - 90, n2: atMs - 30, n3: atMs - 10 }));
-    const trialCluster: TrialCluster = {
-      servers: [],
-      heartbeatMs: 0,
-      healthy: async () => ({ node: "n1", term: 1 }),
-      isStillLeader: () => true,
-      next: () => ({ campaignsAtMs, led, leased: led, close: () => undefined }),
-      close: async () => undefined,
-    };
-    const nothing = async (): Promise<void> => undefined;
-    const writer = { next: nothing, rest: nothing, resume: nothing } as unknown as WritingClient;
-    const trial = await runTrial(
-      trialCluster,
-      writer,
-      { isIdle: true, do: nothing, heal: nothing },
-      new AbortController().signal,
-    );
-    expect(trial.ledMs - trial.noticedMs).toBeCloseTo(30);
-  });
-});
-
 describe("a benchmark cluster", () => {
   test("reports a process that exits unexpectedly, and can still be closed", async () => {
     const { execPath } = process;
@@ -102,11 +43,11 @@ describe("a benchmark cluster", () => {
     const trialCluster = await WorkerCluster.open({ nodes: 1, broker: "embedded" });
     onTestFinished(() => trialCluster.close());
     const leader = await trialCluster.healthy();
-    expect(trialCluster.isStillLeader(leader)).toBe(true);
+    expect(trialCluster.trials.isStillLeader(leader)).toBe(true);
     await trialCluster.cluster.node(leader.node).crash();
     await trialCluster.cluster.node(leader.node).restart();
     expect((await trialCluster.healthy()).node).toBe(leader.node);
-    expect(trialCluster.isStillLeader(leader)).toBe(false);
+    expect(trialCluster.trials.isStillLeader(leader)).toBe(false);
   });
 });
 

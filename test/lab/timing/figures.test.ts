@@ -14,26 +14,47 @@ const task = { nodes: 3, setting, conditions, isInFull: true };
 
 test("a measurement reports false elections by the hour, messages by the second, and percentiles of failovers", async () => {
   const failovers = { crash: 0, pause: 0 };
+  let emit = (_event): void => undefined;
+  const time = {
+    nowMs: 1_000_000,
+    random: () => 0,
+    until: async (isDone) => isDone(),
+    async pass(forMs: number) {
+      time.nowMs += forMs;
+    },
+  };
+  const trials = {
+    time,
+    heartbeatMs: 100,
+    rttMs: 0,
+    settle: async () => ({ node: "n1", term: 1 }),
+    isStillLeader: () => true,
+    observe(listener) {
+      emit = listener;
+      return () => undefined;
+    },
+  };
   // It has a new term every 10 s and a message every 25 ms, and lacks the lease for a fifth of the time.
   const cluster = {
-    nowMs: 1_000_000,
+    trials: trials as never,
     get term() {
-      return Math.floor(this.nowMs / 10_000);
+      return Math.floor(time.nowMs / 10_000);
     },
     get messages() {
-      return this.nowMs / 25;
+      return time.nowMs / 25;
     },
     get unleasedMs() {
-      return this.nowMs / 5;
+      return time.nowMs / 5;
     },
-    async pass(forMs: number) {
-      this.nowMs += forMs;
-    },
-    failOver: async (failure: string) => ++failovers[failure] * (failure === "crash" ? 1.5 : 10),
+    watch: time.pass,
+    faultOf: (failure: string) => ({
+      do() {
+        const tookMs = ++failovers[failure] * (failure === "crash" ? 1.5 : 10);
+        emit({ type: "leads", node: "n2", term: 2, atMs: time.nowMs + tookMs });
+      },
+      heal: () => undefined,
+    }),
     connect: async () => ({ stats: () => ({ claims: 1, claimsLost: 2 }) }) as never,
-    settle: async () => true,
-    random: () => 0,
-    write: () => undefined,
   };
   expect(await measureTiming(cluster, { ...task, durationMs: 60_000, trials: 200 })).toMatchObject({
     watchedMs: 60_000,

@@ -1,7 +1,8 @@
 /** The measurement of a timing on worker threads. `timing.sim.test.ts` checks how the figures are judged. */
 import { expect, test, vi } from "vitest";
 import type { Cluster } from "../../../src/lab/cluster/cluster.ts";
-import { imposeConditions, keepPausing, measureLive } from "../../../src/lab/timing/live.ts";
+import { measureLive } from "../../../src/lab/timing/live.ts";
+import { imposeConditions, keepPausing } from "../../../src/lab/timing/live-cluster.ts";
 
 const PERFECT = { rttMs: 0, jitterMs: 0, loss: 0, syncMs: 0, pauseMs: 0, pauseEveryMs: 3000 };
 

@@ -21,10 +21,10 @@ test.each([
     const medianMs = trials.map(({ ledMs }) => ledMs).sort((a, b) => a - b)[2];
     expect(medianMs).toBeGreaterThan(leastMs);
     expect(medianMs).toBeLessThan(mostMs);
-    for (const { noticedMs, ledMs, leasedMs, wroteMs } of trials) {
+    for (const { noticedMs, ledMs, leasedMs, writes } of trials) {
       // The election takes at least one round trip of 20 ms. Getting the lease or the first commit takes another.
       expect(ledMs - noticedMs).toBeGreaterThanOrEqual(20);
-      expect(Math.min(leasedMs, wroteMs) - ledMs).toBeGreaterThanOrEqual(20);
+      expect(Math.min(leasedMs, writes.wroteMs) - ledMs).toBeGreaterThanOrEqual(20);
       expect(leasedMs).toBeGreaterThan(250);
     }
   },
@@ -58,7 +58,7 @@ test.each([
     const meanMs = async (heartbeatMs: number): Promise<number> => {
       const narrow = { electionTimeoutMinMs: 900, electionTimeoutMaxMs: 910, heartbeatMs, leaseMs: 890 };
       const trials = await simulate({ setting: narrow, isIdle, trials: 100 });
-      expect(trials.filter(({ wroteMs }) => wroteMs === null)).toHaveLength(isIdle ? 100 : 0);
+      expect(trials.filter(({ writes }) => writes === null)).toHaveLength(isIdle ? 100 : 0);
       return trials.reduce((sum, { noticedMs }) => sum + noticedMs, 0) / trials.length;
     };
     // The standard error of the difference is below 9 ms.

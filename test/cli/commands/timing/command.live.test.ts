@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { textWidth } from "../../../../src/i18n/text-width.ts";
 import { startCluster } from "../../../../src/lab/cluster/cluster.ts";
-import { imposeConditions } from "../../../../src/lab/timing/live.ts";
+import { imposeConditions } from "../../../../src/lab/timing/live-cluster.ts";
 import { STEADY, STEADY_FACTOR, settledLeader } from "../../../support/live-cluster.ts";
 
 const run = (line: string, ...more: string[]): Promise<{ code: unknown; stdout: string }> =>

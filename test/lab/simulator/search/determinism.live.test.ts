@@ -73,7 +73,10 @@ describe("the scan of the source code for nondeterministic operations", () => {
       ].map((name) => `lib/${name}`),
       ...["checkers", "faults", "scenario", "simulator", "workload"].map((name) => `lab/${name}`),
     ];
-    const files = ["src/lab/rng.ts", "src/lab/timing/simulated.ts"];
+    const files = [
+      "src/lab/rng.ts",
+      ...["simulated", "simulated-cluster", "trial"].map((name) => `src/lab/timing/${name}.ts`),
+    ];
     const sources = [
       ...folders.flatMap((folder) => sourcesUnder(`src/${folder}`)),
       ...sourcesUnder("src/lab").filter(({ path }) => files.includes(path)),
