@@ -21,8 +21,8 @@ export const ALTERATIONS = {
     "the services, typed subscriptions and the benchmark are left out",
   comlink: "its Math.random is replaced",
   immer:
-    'process.env.NODE_ENV is replaced with "development", so its checks are always on, and a draft reports when a\n' +
-    "minified copy of Immer reads it",
+    'process.env.NODE_ENV is replaced with "development", so its checks are always on, and a draft reports when\n' +
+    "another copy of Immer reads it",
   "string-width": "it is evaluated on its first call, and not when it is loaded",
 };
 
@@ -106,24 +106,28 @@ const realTimerPromises = {
     ),
 };
 
-const DRAFT_STATE_START = "const state = {\n";
-const FOREIGN_READS = `
-const FOREIGN_READS = {};
-for (const name of "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ")
-  Object.defineProperty(FOREIGN_READS, name, { get() { this.scope_.immer_.onForeignRead?.(); } });
-`;
+const SHARED_SYMBOL = 'Symbol.for("immer-state")';
+const DRAFT_READ = "  get(state, prop) {\n";
+
+function replacedOnce(source, text, replacement) {
+  const parts = source.split(text);
+  if (parts.length !== 2) throw new Error(`Immer no longer has ${JSON.stringify(text)} in exactly one place`);
+  return parts.join(replacement);
+}
 
 /**
- * All copies of Immer find a draft's state under one symbol, but the production build gives its fields names of one
- * letter. It would read undefined from our drafts, and lose data. src/lib/store/machine/calls.ts handles the report.
+ * All copies of Immer find a draft's state under one symbol, but each version and each build reads that state in its
+ * own way. So our copy gets a symbol of its own, and a draft reports who asks for the shared one. It still answers, as
+ * it did for the commands in old logs. src/lib/store/machine/calls.ts handles the report.
  */
 const guardedDrafts = {
   name: "guarded-drafts",
   setup: (bundler) =>
     bundler.onLoad({ filter: /node_modules[\\/]immer[\\/]dist[\\/]immer\.mjs$/ }, ({ path }) => {
-      const parts = readFileSync(path, "utf8").split(DRAFT_STATE_START);
-      if (parts.length !== 2) throw new Error(`${path} no longer creates the state of a draft in one known place`);
-      return { contents: `${FOREIGN_READS}${parts.join(`${DRAFT_STATE_START}__proto__: FOREIGN_READS,\n`)}` };
+      const source = replacedOnce(readFileSync(path, "utf8"), SHARED_SYMBOL, 'Symbol("immer-state")');
+      const report = "if (prop === SHARED_STATE) { state.scope_.immer_.onForeignRead?.(); return state; }";
+      const guarded = replacedOnce(source, DRAFT_READ, `${DRAFT_READ}${report}`);
+      return { contents: `const SHARED_STATE = ${SHARED_SYMBOL};${guarded}` };
     }),
 };
 

@@ -18,7 +18,7 @@ import { eventually } from "../support/eventually.ts";
 import { STEADY, testFolder } from "../support/live-cluster.ts";
 
 const ENTRY = new URL("../../dist/index.js", import.meta.url).href;
-const MINIFIED_IMMER = join(createRequire(import.meta.url).resolve("immer"), "../immer.cjs.production.js");
+const immerBuild = (file: string): string => join(createRequire(import.meta.url).resolve("immer"), "..", file);
 
 async function site(size: number) {
   const root = await testFolder();
@@ -131,21 +131,31 @@ test("a state machine without commands starts", async () => {
   await expectStatus(/State machine: \d+ ?B/);
 });
 
-test.each([
-  [4, "MACHINE_REJECTED"],
-  [3, "INVALID_REQUEST"],
-])("at level %i, a handler that reads the state with a minified Immer fails with %s", async (featureLevel, code) => {
+test("a command that passes the state to the application's own Immer is rejected, and changes nothing", async () => {
   const { module, start, connect } = await site(1);
-  const checkOut = "checkOut(state, how) { state.order = immer[how](state.cart); delete state.cart; }";
-  await start("a", {
-    stateMachine: module(checkOut, `import immer from ${JSON.stringify(MINIFIED_IMMER)};`),
-    featureLevel,
-  });
+  const imports = `import production from ${JSON.stringify(immerBuild("immer.cjs.production.js"))};
+    import development from ${JSON.stringify(immerBuild("immer.cjs.development.js"))};
+    const more = (cart) => void (cart.tea += 1);
+    const uses = {
+      current: (immer, cart) => immer.current(cart),
+      original: (immer, cart) => immer.original(cart),
+      produce: (immer, cart) => immer.produce(cart, more),
+      nested: (immer, cart) => immer.produce({ cart }, (draft) => more(draft.cart)).cart,
+      caught(immer, cart) { try { return immer.produce(cart, more); } catch { return null; } },
+      copied: (immer, cart) => immer.produce(JSON.parse(JSON.stringify(cart)), more),
+    };`;
+  const checkOut = `checkOut(state, { build, use }) {
+    state.orders.push(uses[use]({ production, development }[build], state.cart));
+  }`;
+  await start("a", { stateMachine: module(checkOut, imports) });
   const shop = (await connect()).machine();
-  for (const how of ["current", "original"])
-    await expect(shop.commands.checkOut(how)).rejects.toMatchObject({
-      code,
-      message: expect.stringContaining("another copy of Immer"),
-    });
-  expect(await shop.queries.all()).toMatchObject({ cart: { tea: 2 } });
+  for (const build of ["production", "development"]) {
+    for (const use of ["current", "original", "produce", "nested", "caught"])
+      await expect(shop.commands.checkOut({ build, use })).rejects.toMatchObject({
+        code: "MACHINE_REJECTED",
+        message: expect.stringContaining("another copy of Immer"),
+      });
+    await shop.commands.checkOut({ build, use: "copied" });
+  }
+  expect(await shop.queries.all()).toEqual({ cart: { tea: 2 }, orders: [{ tea: 3 }, { tea: 3 }] });
 });

@@ -27,23 +27,35 @@ const REASON_CHARACTERS_MAX = 1024;
  */
 const replayingImmer = new Immer({ autoFreeze: false });
 
+let hasForeignRead = false;
+
 /**
- * Runs the commands that are not in the log yet. A minified copy of Immer mistakes our drafts for its own, and its
- * `current` and `original` would return undefined. The build makes a draft call `onForeignRead` when such a copy reads
- * it (scripts/bundles.mjs). A logged command must still do what it did under the release that logged it.
+ * Runs the commands that are not in the log yet. Another copy of Immer mistakes our drafts for its own: its `produce`
+ * may change the state itself, and its `current` may return undefined. The build makes a draft call `onForeignRead`
+ * when such a copy reads it (scripts/bundles.mjs). A logged command must still do what it did when it was logged.
  */
 const checkingImmer = Object.assign(new Immer({ autoFreeze: false }), {
-  onForeignRead(): never {
-    throw new ForeignImmer();
+  onForeignRead(): void {
+    hasForeignRead = true;
   },
 });
 
 class ForeignImmer extends Error {
   constructor() {
-    super(
-      "another copy of Immer cannot read the state: copy it with JSON.parse(JSON.stringify(value)) instead of current or original",
-    );
+    super("another copy of Immer cannot work on the state: give it a copy, as in JSON.parse(JSON.stringify(value))");
   }
+}
+
+/** Fails only after `call` has ended, so neither the handler nor the other Immer can catch the error. */
+function refusingForeignImmer<T>(call: () => T): T {
+  hasForeignRead = false;
+  try {
+    const value = call();
+    if (!hasForeignRead) return value;
+  } catch (error) {
+    if (!hasForeignRead) throw error;
+  }
+  throw new ForeignImmer();
 }
 
 /**
@@ -81,7 +93,9 @@ export function runMachineCommand(
     let returned: Json | undefined;
     const changed: unknown = immer.produce<unknown>(state, (draft) => {
       // Copy the result now. It may refer to drafts, which become invalid when this function returns.
-      returned = canonicalOrAbsent("result", synchronous("handler", handler(draft, validInput)));
+      returned = refusingForeignImmer(() =>
+        canonicalOrAbsent("result", synchronous("handler", handler(draft, validInput))),
+      );
     });
     return { state: canonicalJson("state", changed, state), result: accepted(returned) };
   } catch (error) {
