@@ -7,6 +7,7 @@ import type { FaultApi, LabEvent, LabWorkerData, ReplicaApi, TraceApi } from "..
 import { digestsOf } from "../src/lab/cluster/replica-digests.ts";
 import { sharedClockMs } from "../src/lab/dashboard/shared-clock.ts";
 import { FaultPorts } from "../src/lab/faults/fault-ports.ts";
+import { withMovedDate } from "../src/lab/faults/moved-date.ts";
 import { reasonOf } from "../src/lib/errors.ts";
 import { type NodeEnvironment, realEnvironment } from "../src/lib/node/environment.ts";
 import { serveNode } from "../src/lib/node/worker/serve-node.ts";
@@ -66,9 +67,19 @@ function reportHandlerError(handler: string, thrown: unknown): void {
   emit({ type: "handlerError", error: { handler, name, message, stack } });
 }
 
+/** The stack of a handler's error differs between nodes, so it cannot be part of the replicated result. */
+function callHandler<Output>(handler: string, call: () => Output): Output {
+  try {
+    return withMovedDate(Math.round(ports.wallOffsetMs), call);
+  } catch (error) {
+    reportHandlerError(handler, error);
+    throw error;
+  }
+}
+
 const environment: NodeEnvironment = {
   ...realEnvironment,
-  onHandlerError: reportHandlerError,
+  wrapHandler: callHandler,
   onSnapshotInstalled: (index) => emit({ type: "snapshotInstalled", index }),
   announcedByAll: () => announcedByAll,
   onState({ preferences }) {

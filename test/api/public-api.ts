@@ -482,7 +482,7 @@ export const PUBLIC_API = {
     crash: [],
     stop: [],
     close: [],
-    restart: [],
+    restart: [absent(record({ stateMachine: absent(text()) }))],
   },
   ClusterClient: {
     isolate: [tolerating(duration, "object", "bareObject")],

@@ -9,12 +9,15 @@ import type { KvClient } from "../../lib/client/session/kv-client.ts";
 import type { Value } from "../../lib/client/values/kv-arguments.ts";
 import type { StoredEntry } from "../../lib/client/values/kv-entry.ts";
 import { GraftError, invalidOption, isGraftError, isRecord } from "../../lib/errors.ts";
+import { checkedMachineUrl } from "../../lib/node/options.ts";
 import { NodeHandle, type NodeHooks } from "../../lib/node/worker/node-handle.ts";
 import type { NodeWorkerOptions } from "../../lib/node/worker/node-worker.ts";
 import type { OutputReaders } from "../../lib/node/worker/start-worker.ts";
 import type { NodeTrace, TraceRequest } from "../../lib/operations/diagnostics/trace/node-tracer.ts";
 import type { NodeInspection } from "../../lib/operations/diagnostics/trace/tracing.ts";
 import { within } from "../../lib/platform/deadline.ts";
+import { optionalOptions } from "../../lib/platform/optional-options.ts";
+import { checkOptionNames } from "../../lib/platform/unknown-options.ts";
 import type { Index, NodeId } from "../../lib/raft/core/types.ts";
 import type { ClientResponse, Consistency } from "../../lib/raft/ports/client-listener.ts";
 import type { StateDigest } from "../../lib/raft/ports/divergence.ts";
@@ -71,6 +74,7 @@ export interface ClusterNodeHooks extends Omit<NodeHooks, "spawn"> {
   readonly heal: (id: NodeId) => Promise<void>;
   readonly isDiskFull: (id: NodeId) => Promise<boolean>;
   readonly watchRestart: (id: NodeId, restart: Promise<void>) => Promise<void>;
+  readonly onMachineChanged: () => void;
   readonly onCrashed: (id: NodeId) => void;
   /** Called when the node's worker is about to exit in the middle of a write. */
   readonly onTorn: (id: NodeId) => void;
@@ -183,9 +187,21 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
     await this.terminate();
   }
 
-  /** A restart that a fault prevents is repeated when that fault ends. @internal */
-  override restart(): Promise<void> {
-    return this.#hooks.watchRestart(this.id, super.restart());
+  /**
+   * See `NodeHandle.restart`. With `stateMachine`, the node loads that module from now on, and a running node is closed
+   * first. A restart that a fault prevents is repeated when that fault ends.
+   * @throws GraftError INVALID_OPTION, MACHINE_UNUSABLE, and the errors of `NodeHandle.restart`
+   * @example for (const id of cluster.nodeIds) await cluster.node(id).restart({ stateMachine: "./machine-v2.js" });
+   */
+  override async restart(options?: { readonly stateMachine?: string | URL | undefined }): Promise<void> {
+    const given = optionalOptions("options", options, "an object with stateMachine");
+    checkOptionNames("restart", given, ["stateMachine"], ["stateMachine"]);
+    if (given.stateMachine !== undefined) {
+      this.changeMachine(checkedMachineUrl(given.stateMachine));
+      this.#hooks.onMachineChanged();
+      if (this.running) await this.shutDown();
+    }
+    await this.#hooks.watchRestart(this.id, super.restart());
   }
 
   /** Like `crash`, but lists no fault, so `Cluster.heal` leaves the node down. @internal */

@@ -580,6 +580,9 @@ export class Cluster {
       heal: (id: NodeId) => this.#faults.healNode(id),
       isDiskFull: (id: NodeId) => this.#isDiskFull(id),
       watchRestart: (id: NodeId, restart: Promise<void>) => this.#faults.nodeRestarts(id, restart),
+      onMachineChanged: () => {
+        for (const node of this.#nodes.all) void node.setAnnouncedByAll("");
+      },
       onCrashed: (id: NodeId) => this.#faults.nodeCrashed(id),
       onTorn: (id: NodeId) => this.#faults.writeTorn(id),
       onSnapshotInstalled: (id: NodeId, index: Index) => {

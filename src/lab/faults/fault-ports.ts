@@ -40,10 +40,16 @@ export class FaultPorts {
   #subscribers: ((faults: NodeFaults) => void)[] = [];
   /** A separate codec for inspecting frames, because a codec keeps state from the frames that it has decoded. */
   #codec: Codec | null = null;
+  #clock: FaultyClock | null = null;
 
   constructor(options: FaultPortsOptions) {
     this.#options = options;
     this.#busy = new BusyLoop(options.busyLimit);
+  }
+
+  /** See `FaultyClock.wallOffsetMs`. */
+  get wallOffsetMs(): number {
+    return this.#clock?.wallOffsetMs ?? 0;
   }
 
   set(faults: NodeFaults): void {
@@ -58,6 +64,7 @@ export class FaultPorts {
   ): All {
     const fileSystem = new FaultyFileSystem(ports.fileSystem, this.#options.onTorn);
     const clock = new FaultyClock(ports.clock);
+    this.#clock = clock;
     this.#notify((faults) => fileSystem.setFaults(faults));
     this.#notify((faults) => clock.setFaults(faults));
     return {

@@ -42,12 +42,18 @@ export class FaultyClock implements Clock, WallClock {
     return this.#isUnaltered ? this.#inner.nowMs() : this.#at(this.#inner.nowMs());
   }
 
-  /** The wall clock drifts along with the monotonic clock, because one oscillator drives both. */
   wallMs(): number {
-    const wallMs = this.#inner.wallMs() + this.#wallAheadMs;
-    if (this.#isUnaltered) return wallMs;
+    return this.#inner.wallMs() + this.wallOffsetMs;
+  }
+
+  /**
+   * How far the wall clock is ahead of the host's. It drifts along with the monotonic clock, because one oscillator
+   * drives both.
+   */
+  get wallOffsetMs(): number {
+    if (this.#isUnaltered) return this.#wallAheadMs;
     const innerMs = this.#inner.nowMs();
-    return wallMs + this.#at(innerMs) - innerMs;
+    return this.#wallAheadMs + this.#at(innerMs) - innerMs;
   }
 
   at(atMs: number, callback: () => void): Timer {

@@ -36,7 +36,7 @@ import type { Store } from "../store/store.ts";
 import { createCodec } from "../wire/codec.ts";
 import type { Codec } from "../wire/codec-types.ts";
 import type { KeySource } from "../wire/signature.ts";
-import type { HandlerErrorListener } from "./handler-errors.ts";
+import type { HandlerWrapper } from "./wrapped-handlers.ts";
 
 /** Everything that a node uses outside its own memory. */
 export interface NodeEnvironment {
@@ -76,8 +76,8 @@ export interface NodeEnvironment {
   onReplica?(replica: ComparedReplica): void;
   /** Called when a snapshot from the leader, which ends at `index`, replaces the node's log. */
   readonly onSnapshotInstalled?: (index: number) => void;
-  /** Receives what the application's state machine throws. A client gets only the message. */
-  readonly onHandlerError?: HandlerErrorListener;
+  /** Makes each call of the application's state machine. */
+  readonly wrapHandler?: HandlerWrapper;
   /** Returns the announcement of typed commands that every member is known to have made, or "" if there is none. */
   readonly announcedByAll?: () => string;
   /** Creates a tracer that sees every step and message, in place of the dashboard's, which samples them. */

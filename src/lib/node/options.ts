@@ -31,7 +31,7 @@ import type { RecordingSettings } from "./environment.ts";
 import { DRAIN_MS_DEFAULT } from "./lease-guard.ts";
 import type { RaftNats } from "./node-client.ts";
 import { absolutePaths, checkObjectOption, checkWhole, isFolder, isWhole, must } from "./option-checks.ts";
-import { MODULE_ALLOWED, machineUrl } from "./state-machine-module.ts";
+import { machineUrl } from "./state-machine-module.ts";
 import { LOG_LEVELS, type LogLevel } from "./worker/protocol.ts";
 
 export type { NatsAccess, NatsSecurity } from "../nats/security.ts";
@@ -260,14 +260,13 @@ export function checkSharedOptions(options: SharedOptions, nats: readonly string
   checkFeatureLevel(featureLevel);
   must(LOG_LEVELS.includes(logLevel), "logLevel", logLevel, LOG_LEVELS.join(", "));
   if (onLog !== null) checkFunction("onLog", onLog);
-  if (isMachineDefinition(stateMachine)) throw invalidOption("stateMachine", "a definition", MODULE_FOR_WORKER);
-  must(isPath(stateMachine), "stateMachine", stateMachine, MODULE_ALLOWED);
+  const machine = stateMachine === null ? {} : { stateMachine: checkedMachineUrl(stateMachine) };
   must(isPath(clusterKeyFile), "clusterKeyFile", clusterKeyFile, "the path of a file");
   const fullTiming = checkTiming(options.timing);
   const { servers, ...security } = checkAccess(nats);
   return {
     ...(clusterKeyFile === null ? {} : absolutePaths({ clusterKeyFile }, ["clusterKeyFile"])),
-    ...(stateMachine === null ? {} : { stateMachine: machineUrl(stateMachine) }),
+    ...machine,
     nats: servers,
     security: checkSecurity(security),
     fullTiming,
@@ -285,6 +284,15 @@ export const preferencesOf = ({ featureLevel, leaseMs }: CheckedSharedOptions): 
   featureLevel,
   leaseMs,
 });
+
+/**
+ * Returns the URL of a state machine's module that a worker will load.
+ * @throws GraftError INVALID_OPTION
+ */
+export function checkedMachineUrl(stateMachine: string | URL | MachineDefinition): string {
+  if (isMachineDefinition(stateMachine)) throw invalidOption("stateMachine", "a definition", MODULE_FOR_WORKER);
+  return machineUrl(stateMachine);
+}
 
 const isPath = (value: unknown): boolean => value === null || typeof value === "string" || value instanceof URL;
 

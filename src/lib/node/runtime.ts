@@ -79,8 +79,7 @@ export class NodeRuntime implements NodeApi {
 
   async open(natsServers: readonly string[]): Promise<OpenedNode> {
     const { folder, stateMachine } = this.#settings;
-    const machine =
-      stateMachine === null ? null : await loadMachine(stateMachine, this.#deps.environment.onHandlerError);
+    const machine = stateMachine === null ? null : await loadMachine(stateMachine, this.#deps.environment.wrapHandler);
     const options = this.#nodeOptions(natsServers, machine);
     if (this.#isClosing) throw this.#notRunning();
     const open = (wasStore: boolean): Promise<OpenNode> =>

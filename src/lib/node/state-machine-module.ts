@@ -19,11 +19,11 @@ import {
   markedKind,
   mayOpen,
 } from "../store/machine/folder-marker.ts";
-import { type HandlerErrorListener, reportingDefinition, reportingMachine } from "./handler-errors.ts";
 import { importModule } from "./import-module.ts";
 import { needsLoader, TYPESCRIPT_ADVICE } from "./typescript-module.ts";
+import { type HandlerWrapper, wrappedDefinition, wrappedMachine } from "./wrapped-handlers.ts";
 
-export const MODULE_ALLOWED =
+const MODULE_ALLOWED =
   "the path or file: URL of a module that exports createStateMachine, or the result of defineMachine as its default";
 
 export type LoadedMachine = StateMachineFactory & { readonly kind: MachineKind };
@@ -48,18 +48,18 @@ export function machineUrl(module: string | URL): string {
  */
 export async function loadMachine(
   source: string | MachineDefinition,
-  onError?: HandlerErrorListener,
+  wrapper?: HandlerWrapper,
 ): Promise<LoadedMachine> {
-  if (typeof source !== "string") return typedFactory("definition", source, onError);
+  if (typeof source !== "string") return typedFactory("definition", source, wrapper);
   const { createStateMachine: create, default: exported } = await exportsOf(source);
   if (typeof create === "function")
     return Object.assign(
-      bytesFactory(source, () => create(), onError),
+      bytesFactory(source, () => create(), wrapper),
       { kind: "bytes" } as const,
     );
   // A module that was compiled to CommonJS has its default export one level deeper.
   const definition = [exported, isRecord(exported) ? exported.default : null].find(isMachineDefinition);
-  if (definition !== undefined) return typedFactory(source, definition, onError);
+  if (definition !== undefined) return typedFactory(source, definition, wrapper);
   throw unusable(source, "it exports no function createStateMachine, and no result of defineMachine as its default");
 }
 
@@ -75,12 +75,12 @@ async function exportsOf(url: string): Promise<Readonly<Record<string, unknown>>
 async function typedFactory(
   file: string,
   definition: MachineDefinition,
-  onError?: HandlerErrorListener,
+  wrapper?: HandlerWrapper,
 ): Promise<LoadedMachine> {
   const { TypedMachine } = await import("../store/machine/typed-machine.ts");
   const create = (): StateMachine => {
     try {
-      return new TypedMachine(onError ? reportingDefinition(definition, onError) : definition);
+      return new TypedMachine(wrapper ? wrappedDefinition(definition, wrapper) : definition);
     } catch (cause) {
       throw unusable(file, `initial failed: ${reasonOf(cause)}`, cause);
     }
@@ -88,7 +88,7 @@ async function typedFactory(
   return Object.assign(create, { kind: "typed" } as const);
 }
 
-function bytesFactory(url: string, create: () => unknown, onError?: HandlerErrorListener): StateMachineFactory {
+function bytesFactory(url: string, create: () => unknown, wrapper?: HandlerWrapper): StateMachineFactory {
   return () => {
     let machine: unknown;
     try {
@@ -102,7 +102,7 @@ function bytesFactory(url: string, create: () => unknown, onError?: HandlerError
     }
     if (!isMachine(machine))
       throw unusable(url, `createStateMachine must return an object with the methods ${METHODS.join(", ")}`);
-    return onError ? reportingMachine(withCopiedInputs(machine), onError) : withCopiedInputs(machine);
+    return wrapper ? wrappedMachine(withCopiedInputs(machine), wrapper) : withCopiedInputs(machine);
   };
 }
 

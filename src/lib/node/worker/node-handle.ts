@@ -47,7 +47,7 @@ const CLOSE_MS = 5_000;
  */
 export class NodeHandle<Worker extends NodeWorker = NodeWorker> {
   readonly id: NodeId;
-  readonly #options: NodeWorkerOptions;
+  #options: NodeWorkerOptions;
   readonly #natsServers: () => Promise<readonly string[]>;
   readonly #hooks: NodeHooks<Worker>;
   #worker: Worker;
@@ -378,6 +378,11 @@ export class NodeHandle<Worker extends NodeWorker = NodeWorker> {
       await worker.terminate();
       throw error;
     }
+  }
+
+  /** Sets the module that later workers load. @internal */
+  protected changeMachine(stateMachine: string): void {
+    this.#options = { ...this.#options, stateMachine };
   }
 
   /** Called after a new worker has replaced the previous one. @internal */
