@@ -7,7 +7,7 @@ const daysAhead = (ms: number): number => Math.round((ms - Date.now()) / DAY_MS)
 test.each([3, -3])("each way to read the date is moved by %i days", (days) => {
   const times = withMovedDate(days * DAY_MS, () => {
     class Stamp extends Date {}
-    return [Date.now(), new Date().valueOf(), Date.parse(Date()), new Stamp().getTime()];
+    return [Date.now(), Date.parse(new Date().toISOString()), Date.parse(Date()), new Stamp().getTime()];
   });
   expect(times.map(daysAhead)).toEqual([days, days, days, days]);
 });
