@@ -40,6 +40,7 @@ const QUICK_OWN_PROCESS = [
 ].map((name) => `test/${name}.sim.test.ts`);
 
 const QUICK_LIVE = [
+  "cli/commands/machine/machine",
   "docs/readme",
   "e2e/{coordination-examples,failover,nats-server,prompt-commands}",
   "lib/node/{raft-node,start-node,restore/round-trip}",

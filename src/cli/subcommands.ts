@@ -28,6 +28,7 @@ const SUBCOMMANDS = {
   node: { load: async () => (await import("./commands/node/command.ts")).NODE_COMMAND },
   status: { load: async () => (await import("./commands/manage/status.ts")).STATUS_COMMAND },
   kv: { load: async () => (await import("./commands/kv/command.ts")).KV_COMMAND },
+  machine: { load: async () => (await import("./commands/machine/command.ts")).MACHINE_COMMAND },
   lock: { load: async () => (await import("./commands/lock/hold.ts")).LOCK_COMMAND },
   elect: { load: async () => (await import("./commands/lock/hold.ts")).ELECT_COMMAND },
   locks: { load: async () => (await import("./commands/lock/locks.ts")).LOCKS_COMMAND },

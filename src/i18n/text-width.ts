@@ -46,8 +46,11 @@ export const printable = (text: string): string =>
  * Like `JSON.stringify`, but also escapes the control characters that JSON allows in a string. The
  * parsed value is the same.
  */
-export const printableJson = (value: object): string =>
-  JSON.stringify(value).replace(CONTROLS, (control) => `\\u${hexOf(control, 4)}`);
+export const printableJson = (value: object): string => printableJsonText(JSON.stringify(value));
+
+/** Does the same to JSON text, or to a piece of it. A line break can only lie between values there, so it stays. */
+export const printableJsonText = (text: string): string =>
+  text.replace(CONTROLS, (control) => (control === "\n" ? control : `\\u${hexOf(control, 4)}`));
 
 /** Lays out two indented columns. The first is as wide as its widest cell. */
 export function columns(rows: readonly (readonly [string, string])[]): string[] {

@@ -21,8 +21,10 @@ async function graft(line: string, env: EnvVars = {}) {
   return { code, out: stdout.text, errors: stderr.text };
 }
 
+/** As in a shell, single quotes keep an argument together. */
 async function parse(line: string, env: EnvVars = {}) {
-  const { command, args } = await select(line.split(" "));
+  const words = Array.from(line.matchAll(/'([^']*)'|[^ ]+/g), ([word, quoted]) => quoted ?? word);
+  const { command, args } = await select(words);
   return command.parse(args, env);
 }
 

@@ -64,7 +64,11 @@ const CLI_LAYERS = [
 const cliLayerOf = (path: string) => CLI_LAYERS.indexOf(path.split("/")[2] ?? "");
 
 /** The other commands that a command may import. Each file that lies directly in `commands` is a command too. */
-const COMMAND_IMPORTS: Record<string, string[]> = { scenario: ["cluster", "simulate"], schedule: ["lock"] };
+const COMMAND_IMPORTS: Record<string, string[]> = {
+  scenario: ["cluster", "simulate"],
+  schedule: ["lock"],
+  machine: ["backup"],
+};
 
 const commandOf = (path: string) => /^src\/cli\/commands\/([^/]+)/.exec(path)?.[1];
 

@@ -21,6 +21,7 @@ export const BACKUP_EN = {
   "verify.progress": "checking",
   "verify.done": "The backup {path} is intact.",
   "verify.folder": "The data folder {path} is intact.",
+  "get.progress": "reading",
   preparing: "the node is writing its snapshot",
   terminal: "{stream} is a terminal, but a backup is binary; use a pipe, or name a file.",
   interrupted: "interrupted; no existing file was changed.",
@@ -49,6 +50,7 @@ export const BACKUP_EN = {
   torn: "{bytes} {bytes|byte|bytes} at the end of the log, which the node drops when it starts",
   "machine.store": "the built-in store only",
   "machine.bytes": "the application's own",
+  "machine.sized": "the application's own, {size}",
   "machine.typed": "the application's own (typed)",
   "machine.unknown": "not recorded",
 } as const;

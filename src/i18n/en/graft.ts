@@ -13,6 +13,7 @@ export const GRAFT_EN = {
   "summary.node": "run one node",
   "summary.status": "show the health of a cluster and of each of its nodes",
   "summary.kv": "read, write and watch the key-value store",
+  "summary.machine": "print the state of a typed state machine, or run one of its handlers",
   "summary.lock": "run a program while holding a lock",
   "summary.elect": "run a program while leading an election",
   "summary.locks": "show who holds and who waits for each lock and election",

@@ -47,7 +47,9 @@ export const RESTORE_EN = {
     "If a majority of the voters can be started again, do that instead: it loses nothing.",
   ask: "Rescue the cluster from this folder? Type yes to go on: ",
   notConfirmed: "nothing was changed. To rescue the cluster from this folder, add --yes.",
-  done: "{folder} now holds the one-node cluster {cluster} (node {node}), with {keys} {keys|key|keys}. Its revisions and tokens are above {index}.",
+  done: "{folder} now holds the one-node cluster {cluster} (node {node}), with {contents}. Its revisions and tokens are above {index}.",
+  keys: "{keys} {keys|key|keys}",
+  keysAndMachine: "{keys} {keys|key|keys} and a state machine of {size}",
   namespaces: "It has {namespaces} {namespaces|namespace|namespaces} besides default.",
   lockWait:
     "For {wait} after its start, the cluster grants no lock, election or once, because old holders may still be at work.",

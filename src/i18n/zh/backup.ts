@@ -21,6 +21,7 @@ export const BACKUP_ZH = {
   "verify.progress": "正在检查",
   "verify.done": "备份 {path} 完好。",
   "verify.folder": "数据目录 {path} 完好。",
+  "get.progress": "正在读取",
   preparing: "节点正在写快照",
   terminal: "{stream} 是终端，而备份是二进制数据；请使用管道，或指定一个文件。",
   interrupted: "已中断；现有文件没有改动。",
@@ -49,6 +50,7 @@ export const BACKUP_ZH = {
   torn: "日志末尾的 {bytes} 字节，节点启动时会将其丢弃",
   "machine.store": "仅内置存储",
   "machine.bytes": "应用自己的状态机",
+  "machine.sized": "应用自己的状态机，{size}",
   "machine.typed": "应用自己的状态机（类型化）",
   "machine.unknown": "未记录",
 } as const;

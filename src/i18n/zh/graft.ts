@@ -12,6 +12,7 @@ export const GRAFT_ZH = {
   "summary.node": "运行一个节点",
   "summary.status": "查看集群及各节点的健康状况",
   "summary.kv": "读取、写入和监听键值存储",
+  "summary.machine": "打印带类型的状态机的状态，或运行它的处理函数",
   "summary.lock": "持有锁期间运行一个程序",
   "summary.elect": "当选期间运行一个程序",
   "summary.locks": "显示每个锁和选举的持有者与等待者",

@@ -62,6 +62,19 @@ describe.skipIf(executable === null)("on a server with permissions", { timeout: 
     });
   });
 
+  test("`machine get` is refused to a client, and `machine call` to the operator", async () => {
+    const { as } = await clusterUnder(EXAMPLE, executable);
+    expect(await graft(as("client"), "machine", "get")).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining("log in as the operator"),
+    });
+    expect(await graft(as("admin"), "machine", "call", "take")).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining("kind of user: the operator"),
+    });
+    expect((await graft(as("admin"), "machine", "get")).stderr).toContain("has no typed state machine");
+  });
+
   test("a client cannot read the replies to `members list`", async () => {
     const { as } = await clusterUnder(EXAMPLE, executable);
     const { cluster: _, ...login } = as("client");

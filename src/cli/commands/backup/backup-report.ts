@@ -36,13 +36,13 @@ export function refuseTerminal(file: string | NamedStream<object>, run: CommandR
   return isTerminal;
 }
 
-/** Runs `work` with a progress bar until it ends or a signal cancels it, and prints what it has found. */
-export async function runAndDescribe(
+/** Runs `work` with a progress bar until it ends. If a signal cancels it, says so and returns undefined. */
+export async function runWithProgress<Result extends object>(
   run: CommandRun,
   environment: StoppableEnvironment,
-  command: "backup" | "verify",
-  work: (options: ProgressOptions) => Promise<BackupInfo | FolderInfo>,
-): Promise<ExitCode> {
+  command: "backup" | "verify" | "get",
+  work: (options: ProgressOptions) => Promise<Result>,
+): Promise<Result | undefined> {
   const translate = translatorFor(run.language);
   const bar = new ProgressBar(run.stderr, environment.nowMs);
   const cancel = new AbortController();
@@ -58,11 +58,22 @@ export async function runAndDescribe(
     stops.close();
     bar.clear();
   });
-  if (found === undefined) {
-    run.emitJson("interrupted", {});
-    run.printError(translate("interrupted"));
-    return 130;
-  }
+  if (found !== undefined) return found;
+  run.emitJson("interrupted", {});
+  run.printError(translate("interrupted"));
+  return undefined;
+}
+
+/** Runs `work` with a progress bar, and prints what it has found. */
+export async function runAndDescribe(
+  run: CommandRun,
+  environment: StoppableEnvironment,
+  command: "backup" | "verify",
+  work: (options: ProgressOptions) => Promise<BackupInfo | FolderInfo>,
+): Promise<ExitCode> {
+  const translate = translatorFor(run.language);
+  const found = await runWithProgress(run, environment, command, work);
+  if (found === undefined) return 130;
   run.emitJson(found.type, found);
   const path = printable(found.type === "backup" ? found.file : found.folder);
   run.print(translate(found.type === "folder" ? "verify.folder" : `${command}.done`, { path }));
@@ -92,7 +103,12 @@ const backupRows = (translate: Translate, found: BackupInfo): Row[] => [
   ...(found.namespaces === 0
     ? []
     : [[translate("row.namespaces"), translate("namespaces", { count: found.namespaces })] as const]),
-  [translate("row.machine"), translate(found.hasStateMachine ? "machine.bytes" : "machine.store")],
+  [
+    translate("row.machine"),
+    found.hasStateMachine
+      ? translate("machine.sized", { size: formatBytes(found.machineBytes) })
+      : translate("machine.store"),
+  ],
   [translate("row.size"), formatBytes(found.bytes)],
   [translate("row.stateHash"), found.stateHash],
 ];

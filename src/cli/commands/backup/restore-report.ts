@@ -1,6 +1,6 @@
 /** What `graft restore` and `graft rescue` share: their flags, and the report of the cluster that they have written. */
 import { RESTORE_EN } from "../../../i18n/en/restore.ts";
-import { formatSpan } from "../../../i18n/format.ts";
+import { formatBytes, formatSpan } from "../../../i18n/format.ts";
 import { createTranslator, textsOf } from "../../../i18n/messages.ts";
 import { printable } from "../../../i18n/text-width.ts";
 import { RESTORE_ZH } from "../../../i18n/zh/restore.ts";
@@ -50,7 +50,11 @@ export function reportCluster(
   const { folder, cluster, node, keys, index, lockWaitMs, longestTtlMs } = made;
   if (made.isClockBehind) run.printError(translate("clockBehind"));
   if (lockWaitMs < longestTtlMs) run.printError(translate("shortWait", { ttl: formatSpan(longestTtlMs) }));
-  run.print(translate("done", { folder: printable(folder), cluster, node, keys, index }));
+  const contents = translate(made.hasStateMachine ? "keysAndMachine" : "keys", {
+    keys,
+    size: formatBytes(made.machineBytes),
+  });
+  run.print(translate("done", { folder: printable(folder), cluster, node, contents, index }));
   if (made.namespaces > 0) run.print(translate("namespaces", { namespaces: made.namespaces }));
   run.print(lockWaitMs === 0 ? translate("noLockWait") : translate("lockWait", { wait: formatSpan(lockWaitMs) }));
   if (maxTtlMs === undefined) run.print(translate("lockWaitAdvice"));

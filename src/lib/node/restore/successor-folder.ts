@@ -77,6 +77,8 @@ export interface RestoredCluster extends LeaseSummary {
   readonly namespaces: number;
   /** Whether the node must be started with the application's state machine. */
   readonly hasStateMachine: boolean;
+  /** The size of that state machine's snapshot, or 0 if there is none. */
+  readonly machineBytes: number;
   /**
    * This machine's clock is behind the stored term or index, so tokens that were issued after
    * those may be issued again.
@@ -124,7 +126,15 @@ export async function writeSuccessor(
   const configuration = configurationOfVoters([self], old.configuration.leaseMs, featureLevel);
   const state = { identity, formation: { clusterId, configuration }, hardState: { term, votedFor: null } };
   const leases = leaseSummary(old.store, maxTtlMs);
-  const data = successorData(old, index, leases.lockWaitMs);
+  let machineBytes = 0;
+  async function* counted(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+    for await (const chunk of chunks) {
+      machineBytes += chunk.length;
+      yield chunk;
+    }
+  }
+  const machineData = old.machineData && counted(old.machineData);
+  const data = successorData({ ...old, machineData }, index, leases.lockWaitMs);
 
   await onDisk(markAndClear(fileSystem, folder, marker));
   await writeSnapshot(new SnapshotFiles(fileSystem, folder, null), { term, index }, configuration, data);
@@ -137,7 +147,7 @@ export async function writeSuccessor(
     await fileSystem.syncFolder(folder);
   };
   await onDisk(finish());
-  const contents = { ...old.store.namespaces.counts(), hasStateMachine: old.machineData !== null };
+  const contents = { ...old.store.namespaces.counts(), hasStateMachine: machineData !== null, machineBytes };
   return { folder, cluster: clusterName, clusterId, node: nodeId, term, index, ...contents, ...leases, isClockBehind };
 }
 

@@ -67,9 +67,7 @@ export async function readOldState(data: AsyncIterable<Uint8Array>, hasStateMach
   if (version > 1) await store.restore(reader.store());
   else if (!hasStateMachine) await store.kv.restore(reader.rest());
   if (!hasStateMachine) return { store, machineData: null, hasOutcomes: false };
-  const { length } = CHAIN_SNAPSHOT_START;
-  const start = Buffer.from((await reader.peek(length))?.subarray(0, length) ?? []).toString();
-  return { store, machineData: reader.rest(), hasOutcomes: start === CHAIN_SNAPSHOT_START };
+  return { store, hasOutcomes: await reader.restStartsWith(CHAIN_SNAPSHOT_START), machineData: reader.rest() };
 }
 
 /** What the successor does about the clients of the old cluster. */

@@ -2,9 +2,9 @@
 
 import { codeOf, reasonOf } from "../../errors.ts";
 import { type Configuration, featureLevelOf, type NodeId } from "../../raft/core/types.ts";
-import type { StoreCounts } from "../../store/namespaces.ts";
 import { backupUnreadable } from "./backup-errors.ts";
 import type { BackupSummary } from "./backup-format.ts";
+import type { BackupContents } from "./contents.ts";
 
 /** What a backup file holds. */
 export interface BackupInfo {
@@ -31,6 +31,8 @@ export interface BackupInfo {
   readonly namespaces: number;
   /** Whether the cluster ran a state machine of the application. */
   readonly hasStateMachine: boolean;
+  /** The size of that state machine's snapshot, or 0 if there is none. */
+  readonly machineBytes: number;
   /** The hash that `stateHash()` of a node gives at `index`. */
   readonly stateHash: string;
   /** Set by `backup` if `file` held a backup of another cluster: the path to which that backup was moved. */
@@ -51,10 +53,10 @@ export function membersOf(configuration: Configuration): Pick<BackupInfo, "voter
 export async function backupInfo(
   file: string,
   summary: BackupSummary,
-  counts: Promise<StoreCounts>,
+  contents: Promise<BackupContents>,
 ): Promise<BackupInfo> {
   const { header, stateHash, fileBytes, keptAs } = summary;
-  const { keys, namespaces } = await counts.catch((error: unknown) => {
+  const { keys, namespaces, machineBytes } = await contents.catch((error: unknown) => {
     throw codeOf(error) === "SNAPSHOT_UNREADABLE" ? backupUnreadable(file, reasonOf(error)) : error;
   });
   return {
@@ -71,6 +73,7 @@ export async function backupInfo(
     keys,
     namespaces,
     hasStateMachine: header.hasStateMachine,
+    machineBytes,
     stateHash,
     ...(keptAs !== undefined && { keptAs }),
   };

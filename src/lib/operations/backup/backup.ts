@@ -13,7 +13,6 @@ import { abortable } from "../../platform/signals.ts";
 import { explainTimeout } from "../../platform/timeouts.ts";
 import { hostNowMs, sleep } from "../../platform/timers.ts";
 import type { NodeId } from "../../raft/core/types.ts";
-import type { StoreCounts } from "../../store/namespaces.ts";
 import { addresseeOf } from "../operator/addressing.ts";
 import { type OperatorChannel, type OperatorOptions, openOperatorChannel } from "../operator/channel.ts";
 import { chooseCluster } from "../operator/chosen-cluster.ts";
@@ -24,16 +23,19 @@ import { checkPath, checkProgressOptions, type ProgressOptions, withProgress } f
 import { backupFailed, nodesFailed } from "./backup-errors.ts";
 import { createBackup } from "./backup-file.ts";
 import type { BackupSummary, BackupWriter } from "./backup-format.ts";
+import type { BackupHeader } from "./backup-header.ts";
 import { type BackupInfo, backupInfo } from "./backup-info.ts";
 import { openNamedPipe, streamWriter } from "./backup-pipe.ts";
+import { type BackupContents, countingContents } from "./contents.ts";
 import { Download, type DownloadOptions, RETRY_PAUSE_MS } from "./download.ts";
-import { countingStore } from "./store-counts.ts";
 
 type Destination = string | NamedStream<Writable>;
 
-interface Copied {
-  readonly summary: BackupSummary;
-  readonly counts: Promise<StoreCounts>;
+/** Makes something of the data that a node sends. */
+interface DataReader<Result> {
+  /** Whether `read` may be called again after a failure, with the data of another node. */
+  readonly canStartOver: boolean;
+  read(header: BackupHeader, data: AsyncIterable<Uint8Array>): Promise<Result>;
 }
 
 export interface BackupOptions extends OperatorOptions, ProgressOptions {
@@ -53,6 +55,14 @@ const NOT_THE_NODES: readonly ErrorCode[] = ["BACKUP_NOT_WRITTEN", "NATS_REFUSED
 /** Writes a backup. The package entry documents it, and loads this file on first use. */
 export async function backup(file: Destination, options: BackupOptions): Promise<BackupInfo> {
   checkPath("file", file, "the path of the backup file");
+  return overChannel(options, (channel) => backupOver(channel, file, options));
+}
+
+/** Opens the operator's channel for the time of `use`. */
+export async function overChannel<Result>(
+  options: BackupOptions,
+  use: (channel: OperatorChannel) => Promise<Result>,
+): Promise<Result> {
   checkProgressOptions(options ?? {});
   const signal = options?.signal;
   const channel = await openOperatorChannel(options, { onProgress: true, signal: true }, signal).catch(
@@ -63,7 +73,7 @@ export async function backup(file: Destination, options: BackupOptions): Promise
     },
   );
   try {
-    return await backupOver(channel, file, options);
+    return await use(channel);
   } finally {
     await channel.close();
   }
@@ -74,19 +84,39 @@ type Settings = Pick<BackupOptions, "callTimeoutMs" | "onProgress" | "signal">;
 /** Works like `backup`, on a channel that stays open. */
 export async function backupOver(channel: OperatorChannel, file: Destination, settings: Settings): Promise<BackupInfo> {
   const writer = await writerFor(file, settings.signal);
+  const reader: DataReader<{ summary: BackupSummary; contents: Promise<BackupContents> }> = {
+    get canStartOver() {
+      return writer.canStartOver;
+    },
+    async read(header, data) {
+      const { chunks, contents } = countingContents(data, header.hasStateMachine);
+      return { summary: await writer.write(header, chunks), contents };
+    },
+  };
+  try {
+    const { summary, contents } = await readFromCluster(channel, reader, settings);
+    return await backupInfo(nameOf(file), summary, contents);
+  } finally {
+    await writer.close();
+  }
+}
+
+/** Gives `reader` the data of a backup, from the best node that can supply it. */
+export async function readFromCluster<Result>(
+  channel: OperatorChannel,
+  reader: DataReader<Result>,
+  settings: Settings,
+): Promise<Result> {
   let step = "no node has answered";
   try {
-    const { summary, counts } = await copyFromAnyNode(channel, writer, settings, (next) => {
+    return await readFromAnyNode(channel, reader, settings, (next) => {
       step = next;
     });
-    return await backupInfo(nameOf(file), summary, counts);
   } catch (error) {
     explainTimeout(settings.signal?.reason, settings.signal, `a backup of the cluster ${channel.cluster}`, step);
     settings.signal?.throwIfAborted();
     const isRefused = isGraftError(error) && error.code === "NATS_REFUSED";
     throw isRefused ? backupFailed(channel.cluster, "notPermitted", error) : error;
-  } finally {
-    await writer.close();
   }
 }
 
@@ -98,12 +128,12 @@ async function writerFor(file: Destination, signal: AbortSignal | undefined): Pr
 }
 
 /** Each node gets one attempt, but waiting for a leader is not an attempt. */
-async function copyFromAnyNode(
+async function readFromAnyNode<Result>(
   channel: OperatorChannel,
-  writer: BackupWriter,
+  reader: DataReader<Result>,
   settings: Settings,
   onStep: (step: string) => void,
-): Promise<Copied> {
+): Promise<Result> {
   const { callTimeoutMs: timeoutMs = BACKUP_TIMEOUT_MS, signal } = settings;
   const failures = new Map<NodeId, GraftError>();
   const isUntried = ({ id }: { readonly id: NodeId }): boolean => !failures.has(id);
@@ -123,10 +153,10 @@ async function copyFromAnyNode(
       onStep(`${id} has not sent all of it`);
       const node = addresseeOf(source);
       try {
-        return await copy(writer, { ...settings, channel, clusterId: status.clusterId ?? "", node, timeoutMs });
+        return await readFromNode(reader, { ...settings, channel, clusterId: status.clusterId ?? "", node, timeoutMs });
       } catch (error) {
         if (!isGraftError(error) || NOT_THE_NODES.includes(error.code) || signal?.aborted) throw error;
-        if (!writer.canStartOver) throw nodesFailed(channel.cluster, failures.set(id, error));
+        if (!reader.canStartOver) throw nodesFailed(channel.cluster, failures.set(id, error));
         if (error.code === "NOT_LEADER") continue;
         failures.set(id, error);
         endsAtMs = hostNowMs() + timeoutMs;
@@ -138,13 +168,12 @@ async function copyFromAnyNode(
   }
 }
 
-async function copy(writer: BackupWriter, options: DownloadOptions): Promise<Copied> {
+async function readFromNode<Result>(reader: DataReader<Result>, options: DownloadOptions): Promise<Result> {
   const download = new Download(options);
   try {
     const ready = await download.open();
     const { header } = ready;
-    const { chunks, counts } = countingStore(download.chunks(ready), header.hasStateMachine);
-    return { summary: await writer.write(header, withProgress(chunks, header.bytes, options)), counts };
+    return await reader.read(header, withProgress(download.chunks(ready), header.bytes, options));
   } finally {
     download.close();
   }

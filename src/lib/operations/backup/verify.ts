@@ -24,7 +24,7 @@ import {
 } from "./arguments.ts";
 import { type BackupInfo, backupInfo, membersOf } from "./backup-info.ts";
 import { openBackup } from "./backup-reader.ts";
-import { countingStore } from "./store-counts.ts";
+import { countingContents } from "./contents.ts";
 
 /** What a data folder holds. A node does not store how much of its log is committed, so the last entries may not be. */
 export interface FolderInfo {
@@ -65,9 +65,9 @@ export async function verify(path: InputSource, options?: ProgressOptions): Prom
     return keepingCallersError(progress, (onProgress) => verifyFolder(path, { ...progress, onProgress }));
   const reader = await openBackup(path, { signal: progress.signal });
   try {
-    const { chunks, counts } = countingStore(reader.chunks(), reader.header.hasStateMachine);
+    const { chunks, contents } = countingContents(reader.chunks(), reader.header.hasStateMachine);
     for await (const _ of withProgress(chunks, reader.header.bytes, progress));
-    return await backupInfo(nameOf(path), reader.summary(), counts);
+    return await backupInfo(nameOf(path), reader.summary(), contents);
   } finally {
     await reader.close();
   }

@@ -43,8 +43,9 @@ export interface MachineSnapshot {
   readonly chain: ChainSnapshot | null;
 }
 
-/** How a snapshot of version 2 begins. */
-export const CHAIN_SNAPSHOT_START = '{"typedMachine":2,';
+/** How a snapshot of any version begins, and how one of version 2 does. */
+export const SNAPSHOT_START = '{"typedMachine":';
+export const CHAIN_SNAPSHOT_START = `${SNAPSHOT_START}2,`;
 
 /** A chunk ends with the first value that brings it to this size. */
 const CHUNK_CHARACTERS = 64 * 1024;
@@ -100,18 +101,23 @@ interface Header {
   readonly chain: ChainHeader | null;
 }
 
+/** Makes something of the triples of a state, which it receives in their order. */
+export interface TripleSink<Result> {
+  add(depth: unknown, key: unknown, value: Json): void;
+  finish(): Result;
+}
+
 /** Reads a snapshot from chunks that may end anywhere. Both methods throw GraftError SNAPSHOT_UNREADABLE. */
-export class SnapshotReader {
-  readonly #tree: TreeBuilder;
+export class SnapshotParser<State> {
+  readonly #tree: TripleSink<State>;
   readonly #parts: Uint8Array[] = [];
   /** The pieces of the line that is not complete yet. */
   #pieces: Uint8Array[] = [];
   #header: Header | null = null;
   #hasEnded = false;
 
-  /** `known` is the canonical state that the node has now. The parts that the snapshot repeats are not built again. */
-  constructor(known: Json) {
-    this.#tree = new TreeBuilder(known);
+  constructor(tree: TripleSink<State>) {
+    this.#tree = tree;
   }
 
   add(chunk: Uint8Array): void {
@@ -124,7 +130,7 @@ export class SnapshotReader {
     if (start < chunk.length) this.#pieces.push(chunk.subarray(start));
   }
 
-  finish(): MachineSnapshot {
+  finish(): Omit<MachineSnapshot, "state"> & { readonly state: State } {
     if (this.#pieces.length > 0) this.#addLine(undefined);
     if (this.#header === null) throw unreadable(FOREIGN);
     if (!this.#hasEnded) throw unreadable("it ends early");
@@ -140,6 +146,14 @@ export class SnapshotReader {
     else if (typeof value === "string" && this.#header.chain !== null) this.#parts.push(Buffer.from(value, "base64"));
     else if (!Array.isArray(value) || value.length % 3 !== 0) throw unreadable(MALFORMED);
     else for (let at = 0; at < value.length; at += 3) this.#tree.add(value[at], value[at + 1], value[at + 2]);
+  }
+}
+
+/** The parser that builds the state in memory. */
+export class SnapshotReader extends SnapshotParser<Json> {
+  /** `known` is the canonical state that the node has now. The parts that the snapshot repeats are not built again. */
+  constructor(known: Json) {
+    super(new TreeBuilder(known));
   }
 }
 
@@ -202,6 +216,8 @@ class TreeBuilder {
 
 const FOREIGN = "another kind of state machine wrote it";
 const MALFORMED = "its state is malformed";
+
+export const malformedState = (): GraftError => unreadable(MALFORMED);
 
 const unreadable = (reason: string): GraftError =>
   new GraftError("SNAPSHOT_UNREADABLE", `the typed state machine cannot read the snapshot: ${reason}`, { reason });

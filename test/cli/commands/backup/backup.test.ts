@@ -9,7 +9,8 @@ import { VERIFY_COMMAND } from "../../../../src/cli/commands/backup/verify.ts";
 import { type CliCommand, runCommand } from "../../../../src/cli/framework/command.ts";
 import { ProgressBar } from "../../../../src/cli/terminal/progress-bar.ts";
 import { formatBytes } from "../../../../src/i18n/format.ts";
-import { backupOf, busyReplica, releasedFiles } from "../../../lib/node/restore/old-cluster.ts";
+import type { StateMachine } from "../../../../src/lib/raft/ports/state-machine.ts";
+import { backupOf, busyReplica, Replica, releasedFiles } from "../../../lib/node/restore/old-cluster.ts";
 import { testFolder } from "../../../support/live-cluster.ts";
 import { FakeStream } from "../../fake-environment.ts";
 import { FakeTerminal } from "../../fake-terminal.ts";
@@ -79,6 +80,21 @@ test("a terminal is refused as the source or the destination of a backup, with e
 test('restore prints "1 key", not "1 keys", for a backup with one key', async () => {
   const { stdout } = await run(RESTORE_COMMAND, [await backupOf(busyReplica()), "--data", await testFolder()]);
   expect(stdout).toContain("with 1 key. ");
+});
+
+test.each([
+  ["keys", busyReplica, "1 key"],
+  ["no keys", (machine: StateMachine) => new Replica(machine), "0 keys"],
+])("verify and restore give the size of the state machine in a backup with %s", async (_, replicaOf, keys) => {
+  const nothing = (): Uint8Array => new Uint8Array();
+  const snapshot = (): Uint8Array[] => [new Uint8Array(300 * 1024), new Uint8Array(200 * 1024)];
+  const replica = replicaOf({ apply: nothing, query: nothing, snapshot, restore: async () => undefined });
+  const file = await backupOf(replica, { hasStateMachine: true });
+  const size = formatBytes(500 * 1024);
+  expect((await run(VERIFY_COMMAND, [file])).stdout).toContain(`state machine  the application's own, ${size}\n`);
+  expect(JSON.parse((await run(VERIFY_COMMAND, [file, "--json"])).stdout).machineBytes).toBe(500 * 1024);
+  const { stdout } = await run(RESTORE_COMMAND, [file, "--data", await testFolder()]);
+  expect(stdout).toContain(`with ${keys} and a state machine of ${size}. `);
 });
 
 test.each([

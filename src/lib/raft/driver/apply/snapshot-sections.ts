@@ -169,6 +169,12 @@ export class SectionReader {
     return this.#buffered.length === 0 ? null : this.#buffered;
   }
 
+  /** `text` must be ASCII. */
+  async restStartsWith(text: string): Promise<boolean> {
+    const start = await this.peek(text.length);
+    return start !== null && Buffer.from(text).equals(start.subarray(0, text.length));
+  }
+
   async *rest(): AsyncGenerator<Uint8Array> {
     if (this.#buffered.length > 0) yield this.#buffered;
     for (let next = await this.#next(); next.done !== true; next = await this.#next()) yield next.value;

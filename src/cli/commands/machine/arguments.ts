@@ -1,0 +1,123 @@
+/** The subcommands and flags of `graft machine`. */
+import { MACHINE_EN } from "../../../i18n/en/machine.ts";
+import { createTranslator, textsOf } from "../../../i18n/messages.ts";
+import { MACHINE_ZH } from "../../../i18n/zh/machine.ts";
+import { jsonOrUndefined } from "../../../lib/platform/json.ts";
+import { DEFAULT_NAMESPACE } from "../../../lib/raft/ports/store.ts";
+import { isHandlerName, NAME_CHARACTERS_MAX, RESERVED_NAMES } from "../../../lib/store/machine/definition.ts";
+import { fileName, optionalFlag, parseOneOf, required } from "../../args/arguments.ts";
+import { clientFlags, type StoreTarget, targetOf } from "../../args/client-flags.ts";
+import { valueFlag } from "../../args/flags.ts";
+import { typed as shownArgument, usageError } from "../../args/usage.ts";
+import type { TypedCommand } from "../../framework/define-command.ts";
+
+export const machineText = textsOf(createTranslator({ en: MACHINE_EN, zh: MACHINE_ZH }));
+
+const CONSISTENCIES = ["linearizable", "stale"] as const;
+const CONNECTION_FLAGS = clientFlags("5s");
+const EXAMPLE_INPUT = '{"item": "tea", "n": 2}';
+
+export interface GetSettings {
+  readonly type: "get";
+  readonly keys: readonly string[];
+  /** The path of a backup, or a running cluster. */
+  readonly source: string | StoreTarget;
+}
+
+export interface CallSettings {
+  readonly type: "query" | "call";
+  readonly name: string;
+  /** Undefined if none was given. */
+  readonly input: unknown;
+  readonly consistency: (typeof CONSISTENCIES)[number];
+  readonly target: StoreTarget;
+}
+
+export const MACHINE_SYNTAX = {
+  name: "graft machine",
+  intro: machineText("intro"),
+  subcommands: [
+    { name: "get", synopsis: "get [KEY...]", help: machineText("help.get") },
+    { name: "query", synopsis: "query NAME [JSON]", help: machineText("help.query") },
+    { name: "call", synopsis: "call NAME [JSON]", help: machineText("help.call") },
+  ],
+  synonyms: {
+    state: "get",
+    show: "get",
+    dump: "get",
+    cat: "get",
+    set: "call",
+    put: "call",
+    command: "call",
+    run: "call",
+    exec: "call",
+  },
+  flags: [
+    ...CONNECTION_FLAGS,
+    // A variable must never make an old backup pass for the running cluster.
+    valueFlag("backup", "FILE", null, {
+      help: machineText("help.backup"),
+      allowed: "allowed.file",
+      variable: null,
+      synonyms: ["file", "from"],
+    }),
+    valueFlag("consistency", CONSISTENCIES.join("|"), "linearizable", { help: machineText("help.consistency") }),
+  ],
+  takenBy: { backup: ["get"], consistency: ["query"] },
+  flagHelp: { timeout: machineText("help.timeout") },
+  examples: [
+    ["get rooms 101", machineText("example.get")],
+    ["get --backup orders.backup", machineText("example.backup")],
+    [`query left '"tea"'`, machineText("example.query")],
+    [`call take '${EXAMPLE_INPUT}'`, machineText("example.call")],
+  ],
+  exit: machineText("exit"),
+  settingsOf: (typed: TypedCommand): GetSettings | CallSettings =>
+    typed.command === "get" ? getSettingsOf(typed) : callSettingsOf(typed),
+} as const;
+
+/** A state machine lives in the namespace `default`. */
+const machineTargetOf = (typed: TypedCommand): StoreTarget => ({
+  ...targetOf(typed),
+  namespace: DEFAULT_NAMESPACE,
+  hasDefaultTimeout: !typed.given.has("timeout"),
+});
+
+function getSettingsOf(typed: TypedCommand): GetSettings {
+  const { operands: keys, given } = typed;
+  const file = optionalFlag(given, "backup", fileName);
+  if (file === null) return { type: "get", keys, source: machineTargetOf(typed) };
+  const unused = CONNECTION_FLAGS.find(({ name }) => given.typed.has(name));
+  if (unused !== undefined) throw usageError(machineText("notWithBackup", { option: unused.name }));
+  return { type: "get", keys, source: file };
+}
+
+function callSettingsOf(typed: TypedCommand): CallSettings {
+  const [name, json, ...more] = typed.operands;
+  if (name === undefined || more.length > 0) throw typed.badArguments();
+  if (!isHandlerName(name) || RESERVED_NAMES.includes(name))
+    throw usageError(machineText("badName", { name: `"${shownArgument(name)}"`, max: NAME_CHARACTERS_MAX }));
+  return {
+    type: typed.command === "query" ? "query" : "call",
+    name,
+    input: json === undefined ? undefined : parseInput(json),
+    consistency: required(typed.given, "consistency", parseOneOf(CONSISTENCIES)),
+    target: machineTargetOf(typed),
+  };
+}
+
+/** Matches each string and each number of a JSON text, such as `"a\"1"` and `-1.5e3`. */
+const STRING_OR_NUMBER = /"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g;
+
+/** `JSON.parse` would turn a long id, such as 9007199254740993, into another one. */
+const isRounded = (token: string): boolean =>
+  /^-?\d+$/.test(token) && !Number.isSafeInteger(Number(token)) && String(Number(token)) !== token;
+
+function parseInput(json: string): unknown {
+  const input = jsonOrUndefined(json);
+  if (input === undefined)
+    throw usageError(machineText("badJson", { input: `'${shownArgument(json)}'`, example: EXAMPLE_INPUT }));
+  const number = json.match(STRING_OR_NUMBER)?.find(isRounded);
+  if (number !== undefined) throw usageError(machineText("inexactNumber", { number: shownArgument(number) }));
+  return input;
+}

@@ -1,0 +1,54 @@
+/** `graft machine` against a cluster with a typed state machine. */
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { type Cluster, startCluster } from "../../../../src/index.ts";
+import { STEADY } from "../../../support/live-cluster.ts";
+import { runMachine } from "./run-machine.ts";
+
+const stateMachine = join(import.meta.dirname, "../../../released/ledger-machine.mjs");
+
+let dataDir: string;
+let cluster: Cluster;
+let where: string[];
+
+beforeAll(async () => {
+  dataDir = mkdtempSync(join(tmpdir(), "graft-test-"));
+  cluster = await startCluster({ size: 3, dataDir, stateMachine, timing: STEADY, logLevel: "silent" });
+  where = ["--name", cluster.name, "--nats", (await cluster.access()).nats.servers.join(), "--timeout", "30s"];
+});
+
+afterAll(async () => {
+  await cluster.close();
+  rmSync(dataDir, { recursive: true, force: true });
+});
+
+const machine = (...args: string[]) => runMachine(...args, ...where);
+const add = (account: string, n: number, ...flags: string[]) =>
+  machine("call", "add", JSON.stringify({ account, n }), ...flags);
+
+test("call runs a command once, and get and query then show its effect", async () => {
+  expect(await add("ann", 5)).toEqual({ code: 0, stdout: "5\n", stderr: "" });
+  expect(JSON.parse((await add("ann", 2, "--json")).stdout)).toEqual({ at: 0, type: "call", name: "add", value: 7 });
+  expect(await machine("get", "accounts", "ann")).toEqual({ code: 0, stdout: '{\n  "balance": 7\n}\n', stderr: "" });
+  expect(await machine("query", "all")).toEqual(await machine("get"));
+  expect(await machine("query", "all", "--consistency", "stale")).toMatchObject({ code: 0 });
+});
+
+test("a command without a result prints nothing", async () => {
+  expect(await machine("call", "remove", '"nobody"')).toEqual({ code: 0, stdout: "", stderr: "" });
+});
+
+test("a rejected command exits with 3, and its JSON has the code of the handler's error", async () => {
+  const { code, stdout, stderr } = await add("bob", -1, "--json");
+  expect({ code, stderr }).toEqual({ code: 3, stderr: expect.stringContaining("rejected add (overdrawn)") });
+  expect(JSON.parse(stdout)).toMatchObject({ code: "MACHINE_REJECTED", values: { errorCode: "OVERDRAWN" } });
+});
+
+test.each([
+  ["call", "all"],
+  ["query", "add"],
+])("%s fails for %s, which is the name of another kind of handler", async (kind, name) => {
+  expect(await machine(kind, name)).toEqual({ code: 1, stdout: "", stderr: expect.stringContaining(`"${name}"`) });
+});

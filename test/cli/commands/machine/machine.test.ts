@@ -1,0 +1,94 @@
+/** `graft machine` without a cluster: its arguments, and `get` from a backup. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import type { Json } from "../../../../src/lib/store/machine/json.ts";
+import { writeSnapshot } from "../../../../src/lib/store/machine/snapshot.ts";
+import { backupOf, busyReplica } from "../../../lib/node/restore/old-cluster.ts";
+import { testFolder } from "../../../support/live-cluster.ts";
+import { runMachine } from "./run-machine.ts";
+
+const FIXTURES = join(import.meta.dirname, "../../../released/fixtures");
+const LEDGER = join(FIXTURES, "level-4/fixture.backup.gz");
+
+/** Returns a backup with keys, whose state machine has written `chunks` as its snapshot. */
+function backupWith(chunks: Iterable<Uint8Array>): Promise<string> {
+  const nothing = (): Uint8Array => new Uint8Array();
+  const machine = { apply: nothing, query: nothing, snapshot: () => chunks, restore: async () => undefined };
+  return backupOf(busyReplica(machine), { hasStateMachine: true });
+}
+
+const typedBackup = (state: Json, inUse = ["add"]): Promise<string> =>
+  backupWith(writeSnapshot({ state, inUse, chain: null }));
+
+test.each(["07f70c7e/typed", "370f0c7b/typed", "370f0c7b/typed-level-3", "level-4"])(
+  "get prints the state in the backup of %s",
+  async (folder) => {
+    const { late } = JSON.parse(readFileSync(join(FIXTURES, folder, "manifest.json"), "utf8"));
+    expect(await runMachine("get", "--backup", join(FIXTURES, folder, "fixture.backup.gz"))).toEqual({
+      code: 0,
+      stdout: `${JSON.stringify(JSON.parse(late.state), null, 2)}\n`,
+      stderr: "",
+    });
+  },
+);
+
+test("get --json prints one line with the keys, the index of the state and the value", async () => {
+  const { stdout } = await runMachine("get", "history", "0", "--backup", LEDGER, "--json");
+  expect(stdout).toMatch(/^\{"at":0,"type":"get","keys":\["history","0"\],"index":\d+,"value":\["z-early",5\]\}\n$/);
+});
+
+test("get exits with 3 for a missing key, and names the first one that is missing", async () => {
+  const args = ["get", "accounts", "nobody", "balance", "--backup", LEDGER];
+  const stderr = 'graft machine: state["accounts"]["nobody"] does not exist.\n';
+  expect(await runMachine(...args)).toEqual({ code: 3, stdout: "", stderr });
+  expect(JSON.parse((await runMachine(...args, "--json")).stdout)).toMatchObject({ type: "notFound" });
+  expect((await runMachine(...args, "--lang", "zh")).stderr).toContain("不存在");
+});
+
+test("get escapes the characters that could control a terminal, and keeps the value", async () => {
+  const state = { "\u009b": "\x1b[2J\u202e\n" };
+  const { stdout } = await runMachine("get", "--backup", await typedBackup(state));
+  expect(stdout).toMatch(/^[ -~\n]+$/);
+  expect(JSON.parse(stdout)).toEqual(state);
+});
+
+test.each([
+  ["the state", '"text",', '"teXt",'],
+  ["the syntax of the state", '"text",', '"text";'],
+  ["the kind of the state machine", "typedMachine", "typedmachine"],
+])("get prints nothing of a large backup in which %s was altered", async (_, before, after) => {
+  const file = await typedBackup({ first: "text", padding: "x".repeat(600_000) });
+  writeFileSync(file, readFileSync(file, "latin1").replace(before, after), "latin1");
+  const stderr = expect.stringContaining("was damaged or altered");
+  expect(await runMachine("get", "first", "--backup", file)).toEqual({ code: 1, stdout: "", stderr });
+});
+
+test.each([
+  ["no state machine", () => backupOf(busyReplica()), "holds no state of a typed"],
+  ["an initial state that the log has not confirmed", () => typedBackup({ n: 0 }, []), "holds no state of a typed"],
+  ["a state machine of bytes", () => backupWith([Buffer.from('{"n":1}')]), "is one of bytes"],
+  ["an empty state machine of bytes", () => backupWith([]), "is one of bytes"],
+])("get fails for a backup with %s", async (_, backup, message) => {
+  const stderr = expect.stringContaining(message);
+  expect(await runMachine("get", "--backup", await backup())).toEqual({ code: 1, stdout: "", stderr });
+});
+
+test("get refuses a folder as a backup", async () => {
+  const stderr = expect.stringContaining("is not a backup");
+  expect(await runMachine("get", "--backup", await testFolder())).toEqual({ code: 1, stdout: "", stderr });
+});
+
+test.each([
+  [["call"], "call NAME [JSON]"],
+  [["query", "left", "1", "2"], "query NAME [JSON]"],
+  [["call", "then"], '"then" is not the name of a handler'],
+  [["call", "x".repeat(129)], "1 to 128 characters"],
+  [["query", "left", "tea"], "the input 'tea' is not JSON"],
+  [["call", "pay", '{"note": "9007199254740995", "id": 9007199254740993}'], "9007199254740993 in the input"],
+  [["call", "take", "--backup", "a"], "--backup"],
+  [["call", "take", "--consistency", "stale"], "--consistency"],
+  [["get", "--backup", "a", "--name", "shop"], "--name is for a running cluster"],
+])("the arguments %j are refused before anything is read", async (args, message) => {
+  expect(await runMachine(...args)).toEqual({ code: 2, stdout: "", stderr: expect.stringContaining(message) });
+});
