@@ -75,6 +75,11 @@ export class KeyRecord implements KvItem {
     return this.#viewFrom(this.#keyEnd + MIDDLE_BYTES);
   }
 
+  /** The same as `value.length`, without the cost of a view. */
+  get valueBytes(): number {
+    return this.#page.readUInt32BE(this.#keyEnd + MIDDLE_BYTES - 4);
+  }
+
   /** The record as a snapshot holds it. */
   get encoded(): Uint8Array {
     return this.#viewFrom(this.#at + RECORD_AT);

@@ -29,7 +29,7 @@ import {
 } from "./format.ts";
 import { OpenSnapshot } from "./open-snapshot.ts";
 import type { KeyRecord } from "./record.ts";
-import { RecordMap } from "./record-map.ts";
+import { type Place, RecordMap } from "./record-map.ts";
 import { RecordReader, readKeyRecords } from "./snapshot.ts";
 
 /** A page ends before the item that would exceed this size, but always holds at least one item. */
@@ -43,6 +43,9 @@ const KEY_OVERHEAD_BYTES = 256;
 /** The size of a key with its value, as the store's quota counts it. */
 export const storedBytes = (key: ByteString, value: { readonly length: number } | null | undefined): number =>
   value === null || value === undefined ? 0 : key.length + value.length + KEY_OVERHEAD_BYTES;
+
+const bytesOfRecord = (key: ByteString, stored: KeyRecord | null): number =>
+  storedBytes(key, stored && { length: stored.valueBytes });
 
 /** The hooks of the store that contains the keys. `apply` calls them for each command that changes a key. */
 export interface KvOwner {
@@ -142,35 +145,37 @@ export class KvMachine implements StateMachine {
 
   /** Writes a key, or deletes it if `value` is null. Unlike `apply`, it does not call the owner's hooks. */
   set(key: ByteString, value: Uint8Array | null, revision: number): void {
-    this.#replace(key, this.#records.get(key), value, revision);
+    this.#replace(key, this.#records.find(key), value, revision);
   }
 
-  /** Replaces `stored`, the key's current record or null, with `value`. A null `value` deletes the key. */
-  #replace(key: ByteString, stored: KeyRecord | null, value: Uint8Array | null, revision: number): void {
-    this.#bytes += storedBytes(key, value) - storedBytes(key, stored?.value);
+  /** Writes `value` at the key's `place`. A null `value` deletes the key. */
+  #replace(key: ByteString, place: Place, value: Uint8Array | null, revision: number): void {
+    const stored = this.#records.recordAt(place);
+    this.#bytes += storedBytes(key, value) - bytesOfRecord(key, stored);
     if (stored !== null) for (const snapshot of this.#snapshots) snapshot.beforeChange(stored);
-    if (value === null) this.#records.delete(key);
-    else this.#records.set({ key, revision, value }, this.#generation);
+    if (value === null) this.#records.delete(key, place);
+    else this.#records.set({ key, revision, value }, this.#generation, place);
   }
 
   #execute(command: KvCommand, index: number): KvResult {
     const { key } = command;
-    const stored = this.#records.get(key);
+    const place = this.#records.find(key);
+    const stored = this.#records.recordAt(place);
     const revision = stored?.revision ?? 0;
     if ((command.type === "cas" || command.type === "cad") && !isMet(command.expectation, stored))
       return { type: "conflict", revision };
     if (command.type === "delete" || command.type === "cad") {
-      if (stored !== null) this.#change(key, stored, null, index);
+      if (stored !== null) this.#change(key, place, null, index);
       return { type: "written", revision };
     }
-    const refusal = this.#owner?.refuseGrowth(storedBytes(key, command.value) - storedBytes(key, stored?.value));
+    const refusal = this.#owner?.refuseGrowth(storedBytes(key, command.value) - bytesOfRecord(key, stored));
     if (refusal) return refusal;
-    this.#change(key, stored, command.value, index);
+    this.#change(key, place, command.value, index);
     return { type: "written", revision: index };
   }
 
-  #change(key: ByteString, stored: KeyRecord | null, value: Uint8Array | null, revision: number): void {
-    this.#replace(key, stored, value, revision);
+  #change(key: ByteString, place: Place, value: Uint8Array | null, revision: number): void {
+    this.#replace(key, place, value, revision);
     this.#owner?.changed(key, value, revision);
   }
 
