@@ -258,3 +258,18 @@ test("an unanswered command times out on time, although the leader keeps refusin
   }
   expect(await Promise.race([first, "pending"])).toEqual(["UNCERTAIN"]);
 });
+
+test("a large command is sent whole in every attempt, and only the client's copy is freed after its result", async () => {
+  const lengths: number[] = [];
+  const answers = [null, refusal("OVERLOADED"), ok()];
+  const { client, outcomes } = rig((_, request) => {
+    if (request.type === "propose") lengths.push(request.command.length);
+    return answers.length > 0 ? (answers.shift() ?? null) : ok();
+  });
+  const own = ownProposalOf(new Uint8Array(65_536));
+  expect(await outcomes([client.submit(own)])).toEqual(["ok"]);
+  const callers = new Uint8Array(65_536);
+  expect(await outcomes([client.execute(callers)], 0)).toEqual(["ok"]);
+  expect(lengths).toEqual([65_536, 65_536, 65_536, 65_536]);
+  expect([own.command.length, callers.length]).toEqual([0, 65_536]);
+});
