@@ -5,7 +5,7 @@
  *
  * Invariant: the known value is never changed, and is returned only if it is equal down to the order of its keys.
  */
-import { type CanonicalObject, isJsonArray, isJsonObject, type Json } from "./json.ts";
+import { type CanonicalObject, isJsonArray, isJsonObject, type Json, NO_PROPERTIES } from "./json.ts";
 
 export class ArrayBuilder {
   readonly #known: readonly Json[];
@@ -47,8 +47,9 @@ export class ObjectBuilder {
   #built: Record<string, Json> | null = null;
 
   constructor(known: Json | undefined) {
-    this.#known = isJsonObject(known) ? known : Object.create(null);
-    this.#knownKeys = Object.keys(this.#known);
+    this.#known = isJsonObject(known) ? known : NO_PROPERTIES;
+    this.#knownKeys = isJsonObject(known) ? Object.keys(known) : [];
+    if (!isJsonObject(known)) this.#built = Object.create(null);
   }
 
   knownChild(key: string): Json | undefined {
