@@ -46,7 +46,7 @@ const QUICK_LIVE = [
   "lib/node/{raft-node,start-node,restore/round-trip}",
   "lib/node/{bootstrap/formation-transport,transport/batches,transport/failure-detector,worker/*}",
   "lib/node/server/{client-listener,namespace-subjects,queue-group}",
-  "lib/operations/{operator,backup/backup,backup/pipes}",
+  "lib/operations/{operator,backup/backup,backup/pipes,diagnostics/typed-machine}",
   "lab/broker/{limits,transcripts,worker}",
   "lab/cluster/{broker-handle,calls,fault-arguments,lab-worker,start-cluster}",
   "lab/dashboard/{cluster,server}",

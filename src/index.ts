@@ -91,6 +91,7 @@ export type {
   NamespacesStatus,
   NodeStatus,
   NotReadyReason,
+  SlowHandler,
   StoreUsage,
 } from "./lib/operations/operator/node-status.ts";
 export { clusterStatus } from "./lib/operations/operator/status.ts";

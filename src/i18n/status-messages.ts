@@ -1,19 +1,36 @@
 /** The messages of `graft status`. The dashboard describes alarms with the same sentences. */
 import type { Alarm } from "../lib/operations/operator/node-status.ts";
 import { STATUS_EN } from "./en/status.ts";
-import { formatSpan } from "./format.ts";
+import { formatBytes, formatSpan } from "./format.ts";
 import type { Language } from "./language.ts";
 import { createTranslator } from "./translator.ts";
 import { STATUS_ZH } from "./zh/status.ts";
 
 export const statusTranslator = createTranslator({ en: STATUS_EN, zh: STATUS_ZH });
 
+/** Names a handler of the typed state machine, as in `the command "earn"`. */
+export const handlerText = (kind: unknown, name: string | number, language: Language): string =>
+  statusTranslator(language)(kind === "query" ? "handler.query" : "handler.command", { name: JSON.stringify(name) });
+
 export function alarmText({ type, node, values, message }: Alarm, language: Language): string {
   const translate = statusTranslator(language);
   if (type === "diskFull") return translate("alarm.diskFull", { node: node ?? "" });
   if (type === "quota") return translate("alarm.quota", { namespace: values.namespace ?? "default" });
   if (type === "permissions") return translate("alarm.permissions");
+  if (type === "memory" && Number(values.machineBytes) > Number(values.storeBytes))
+    return translate("alarm.memory.machine", {
+      node: node ?? "",
+      machine: formatBytes(Number(values.machineBytes)),
+      store: formatBytes(Number(values.storeBytes)),
+    });
   if (type === "memory") return translate("alarm.memory", { node: node ?? "" });
+  if ((type === "diskSlow" || type === "leaseTooShort") && values.handler !== undefined)
+    return translate(`alarm.${type}.handler`, {
+      node: node ?? "",
+      time: formatSpan(Number(values.syncMs ?? values.roundTripMs)),
+      percent: values.waitedPercent ?? "",
+      handler: handlerText(values.handlerKind, values.handler, language),
+    });
   if (type === "diverged")
     return translate("alarm.diverged", {
       node: node ?? "",

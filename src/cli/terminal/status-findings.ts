@@ -1,7 +1,11 @@
-/** The warnings of `graft status` that change no state: the applications' trouble, a lack of CPU, and ended alarms. */
+/**
+ * The warnings of `graft status` that change no state: the applications' trouble, different modules, a lack of CPU, a
+ * slow handler, and ended alarms.
+ */
 import { findingsTranslator } from "../../i18n/findings-messages.ts";
 import { formatSpan, formatTime } from "../../i18n/format.ts";
 import type { Language } from "../../i18n/language.ts";
+import { handlerText } from "../../i18n/status-messages.ts";
 import type {
   ExpiredLease,
   FindingList,
@@ -16,6 +20,8 @@ import { DEFAULT_NAMESPACE } from "../../lib/raft/ports/store.ts";
 import type { EntryAge } from "../../lib/store/entry-age.ts";
 
 type Translate = ReturnType<typeof findingsTranslator>;
+
+const SHOWN_HASH_CHARACTERS = 12;
 
 const answersOfMembers = ({ nodes }: ClusterStatus): NodeStatus[] =>
   nodes.flatMap((node) => (isNonMember(node) ? [] : (node.detail ?? [])));
@@ -46,12 +52,35 @@ export function findingLines(status: ClusterStatus, language: Language): string[
     ...linesOf("longWaits", longWaits, waitText),
     ...linesOf("expiredLeases", expiredLeases, expiryText),
     ...linesOf("futureRuns", futureRuns, futureText),
-    ...answersOfMembers(status).flatMap(({ id: node, cpuShortage }) => {
-      if (cpuShortage === undefined) return [];
-      const values = { node, percent: cpuShortage.waitedPercent, time: formatSpan(cpuShortage.windowMs) };
-      return [translate("warning", { text: translate("cpu", values) })];
-    }),
+    ...[
+      ...moduleTexts(status, translate),
+      ...answersOfMembers(status).flatMap((node) => delayTexts(node, language)),
+    ].map((text) => translate("warning", { text })),
   ];
+}
+
+/** Names the modules only while they differ. A node without a hash differs from none. */
+function moduleTexts(status: ClusterStatus, translate: Translate): string[] {
+  const nodesByHash = new Map<string, string[]>();
+  for (const { id, moduleHash } of answersOfMembers(status)) {
+    if (moduleHash === undefined) continue;
+    const node = id === status.leader ? translate("modules.leader", { node: id }) : id;
+    nodesByHash.set(moduleHash, [...(nodesByHash.get(moduleHash) ?? []), node]);
+  }
+  if (nodesByHash.size < 2) return [];
+  const modules = [...nodesByHash].map(([hash, nodes]) =>
+    translate("modules.one", { hash: hash.slice(0, SHOWN_HASH_CHARACTERS), nodes: nodes.join(translate("separator")) }),
+  );
+  return [translate("modules", { modules: modules.join(translate("modules.separator")) })];
+}
+
+function delayTexts({ id: node, cpuShortage, slowHandler }: NodeStatus, language: Language): string[] {
+  const translate = findingsTranslator(language);
+  const shortage = slowHandler ?? cpuShortage;
+  if (shortage === undefined) return [];
+  const values = { node, percent: shortage.waitedPercent, time: formatSpan(shortage.windowMs) };
+  if (slowHandler === undefined) return [translate("cpu", values)];
+  return [translate("slowHandler", { ...values, handler: handlerText(slowHandler.kind, slowHandler.name, language) })];
 }
 
 /** What `--watch` compares to learn whether the findings have changed. It leaves out their ages and amounts. */
@@ -64,8 +93,12 @@ export function essenceOfFindings(status: ClusterStatus): unknown {
     futureRuns?.items.map(({ namespace, name }) => `${namespace} ${name}`).sort(),
     pausedSchedules,
     areClientsUnknown,
-    status.nodes.map(({ detail }) => detail?.cpuShortage !== undefined),
-    status.alarms.map(({ values }) => values.cause),
+    status.nodes.map(({ detail }) => [
+      detail?.cpuShortage !== undefined,
+      detail?.slowHandler?.name,
+      detail?.moduleHash,
+    ]),
+    status.alarms.map(({ values }) => [values.cause, values.handler]),
   ];
 }
 
@@ -79,12 +112,15 @@ export function endedAlarmLines(status: ClusterStatus, language: Language): stri
       ({ id, lastLeaderChange }) => lastLeaderChange?.term === why.term && [why.previous, ...why.blamed].includes(id),
     )
     .flatMap(({ endedAlarms = [] }) => endedAlarms)
-    .map((alarm) => translate("ended", { text: endedText(alarm, translate), time: formatSpan(alarm.endedAgoMs) }));
+    .map((alarm) => translate("ended", { text: endedText(alarm, language), time: formatSpan(alarm.endedAgoMs) }));
 }
 
-function endedText({ type, node, values, message }: EndedAlarm, translate: Translate): string {
+function endedText({ type, node, values, message }: EndedAlarm, language: Language): string {
+  const translate = findingsTranslator(language);
   const { cause, syncMs, waitMs, roundTripMs } = values;
   const about = { node: node ?? "", time: formatSpan(Number(syncMs ?? waitMs ?? roundTripMs)) };
+  if (values.handler !== undefined)
+    return translate("ended.handler", { ...about, handler: handlerText(values.handlerKind, values.handler, language) });
   if (type === "diskSlow" && (cause === "disk" || cause === "cpu")) return translate(`ended.${cause}`, about);
   switch (type) {
     case "diskSlow":

@@ -34,10 +34,19 @@ export const FINDINGS_EN = {
     "The last run of {count} more {count|schedule|schedules} lies in the future. graft schedules shows them.",
 
   cpu: "{node} is short of CPU: its event loop was held up for {percent}% of the last {time}. Give it more CPU. If it has CPU to spare, look for a slow state machine.",
+  slowHandler:
+    "the event loop of {node} was held up for {percent}% of the last {time}, mostly by {handler}. Every other call waits for that handler, so make it faster.",
+
+  modules:
+    "the nodes have different modules of the state machine: {modules}. Whichever node leads runs the commands, so finish the deployment.",
+  "modules.one": "{hash} on {nodes}",
+  "modules.leader": "{node} (leader)",
+  "modules.separator": "; ",
 
   ended: "  At that time, {text}. That alarm ended {time} ago.",
   "ended.disk": "the disk of {node} was slow: a sync took {time}",
   "ended.cpu": "{node} was short of CPU: a sync took {time}",
+  "ended.handler": "the event loop of {node} was held up by {handler}",
   "ended.diskSlow": "the disk of {node} was slow, or the node was short of CPU: a sync took {time}",
   "ended.diskHung": "the disk of {node} hung: a sync took {time}",
   "ended.leaseTooShort": "the lease of {node} kept lapsing: a majority took {time} to answer",

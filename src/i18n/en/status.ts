@@ -125,6 +125,12 @@ export const STATUS_EN = {
     "{node} has a slow disk: a sync has taken {time}, while its event loop was on time. Check whether its volume is throttled or shared.",
   "alarm.diskSlow.cpu":
     "{node} is short of CPU: a sync has taken {time}, and its event loop was held up for {percent}% of the time. Give it more CPU. If it has CPU to spare, look for a slow state machine.",
+  "alarm.diskSlow.handler":
+    "a sync on {node} has taken {time}, while its event loop was held up for {percent}% of the time, mostly by {handler}. Make that handler faster. If the alarm stays, check the node's volume.",
+  "alarm.leaseTooShort.handler":
+    "the leader's lease keeps lapsing, because a majority takes {time} to answer {node}. Its event loop was held up for {percent}% of the time, mostly by {handler}. Make that handler faster.",
+  "handler.command": "the command {name}",
+  "handler.query": "the query {name}",
   "alarm.diskHung":
     "the disk of {node} hangs: a sync has not ended within {time}. First start any voters that are down. Then repair its volume, or replace the node.",
   "alarm.leaseTooShort":
@@ -139,6 +145,8 @@ export const STATUS_EN = {
     "namespaces exist, but their clients cannot reach the leader. Update the NATS server's configuration.",
   "alarm.memory":
     "{node} is short of memory, so the store refuses to grow. Delete keys, or give the nodes more memory.",
+  "alarm.memory.machine":
+    "{node} is short of memory, so the store refuses to grow. The state machine holds {machine}, and the store only {store}. Shrink the machine's state with a command, or give the nodes more memory.",
   "alarm.diverged":
     'the state of {node} differs from that of {others}, first seen at entry {index}. The usual causes are a node that was started without its --state-machine, and a state machine of bytes (or a typed one below feature level 4) that a deployment has changed or that is not deterministic. See "Nodes have diverged" in docs/recovery.md.',
 } as const;

@@ -32,10 +32,18 @@ export const FINDINGS_ZH = {
   "more.futureRuns": "另有 {count} 个定时任务上次运行的时间在未来，可用 graft schedules 查看。",
 
   cpu: "{node} 的 CPU 不足：最近 {time} 内，它的事件循环有 {percent}% 的时间被耽搁。请给它更多 CPU；如果 CPU 尚有富余，请检查状态机是否太慢。",
+  slowHandler:
+    "最近 {time} 内，{node} 的事件循环有 {percent}% 的时间被耽搁，主要是因为{handler}。其他调用都要等待这个处理函数，请让它更快。",
+
+  modules: "各节点的状态机模块不同：{modules}。命令由当时的领导者执行，请完成这次部署。",
+  "modules.one": "{nodes} 为 {hash}",
+  "modules.leader": "{node}（领导者）",
+  "modules.separator": "；",
 
   ended: "  当时，{text}。该告警已在 {time} 前结束。",
   "ended.disk": "{node} 的磁盘很慢：一次同步耗时 {time}",
   "ended.cpu": "{node} 的 CPU 不足：一次同步耗时 {time}",
+  "ended.handler": "耽搁 {node} 事件循环的是{handler}",
   "ended.diskSlow": "{node} 的磁盘很慢，或者该节点的 CPU 不足：一次同步耗时 {time}",
   "ended.diskHung": "{node} 的磁盘卡死：一次同步耗时 {time}",
   "ended.leaseTooShort": "{node} 的租约反复失效：多数节点要 {time} 才能应答",

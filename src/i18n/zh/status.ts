@@ -115,6 +115,12 @@ export const STATUS_ZH = {
     "{node} 的磁盘很慢：一次同步已耗时 {time}，而它的事件循环没有延迟。请检查它的存储卷是否被限流或与其他程序共用。",
   "alarm.diskSlow.cpu":
     "{node} 的 CPU 不足：一次同步已耗时 {time}，它的事件循环有 {percent}% 的时间被耽搁。请给它更多 CPU；如果 CPU 尚有富余，请检查状态机是否太慢。",
+  "alarm.diskSlow.handler":
+    "{node} 的一次同步已耗时 {time}，同时它的事件循环有 {percent}% 的时间被耽搁，主要是因为{handler}。请让这个处理函数更快；如果告警仍在，再检查该节点的存储卷。",
+  "alarm.leaseTooShort.handler":
+    "多数节点要 {time} 才能应答 {node}，导致领导者的租约反复失效。它的事件循环有 {percent}% 的时间被耽搁，主要是因为{handler}。请让这个处理函数更快。",
+  "handler.command": "命令 {name}",
+  "handler.query": "查询 {name}",
   "alarm.diskHung":
     "{node} 的磁盘卡死：一次同步过了 {time} 仍未结束。请先启动已停止的投票成员，再修复它的存储卷或替换该节点。",
   "alarm.leaseTooShort":
@@ -126,6 +132,8 @@ export const STATUS_ZH = {
     "命名空间 {namespace} 即将达到配额。请删除一些键，或运行：graft limits set --namespace {namespace} storeBytes=SIZE",
   "alarm.permissions": "已有命名空间，但其客户端无法访问领导者。请更新 NATS 服务器的配置。",
   "alarm.memory": "{node} 内存不足，存储已拒绝增长。请删除一些键，或给节点更多内存。",
+  "alarm.memory.machine":
+    "{node} 内存不足，存储已拒绝增长。状态机占 {machine}，而存储只占 {store}。请用命令缩减状态机的状态，或给节点更多内存。",
   "alarm.diverged":
     "{node} 的状态与 {others} 不一致，最早发现于第 {index} 条日志。常见原因有：节点启动时漏掉了 --state-machine，或者字节状态机（以及特性级别 4 以下的带类型的状态机）被某次部署改动过，或不是确定性的。请看 docs/zh/recovery.md 的“节点出现分歧”。",
 } as const;

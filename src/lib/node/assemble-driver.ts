@@ -120,6 +120,7 @@ export function assembleDriver(
     listener: openService(node, clusterId, rivals),
     stateMachine: node.machine,
     commandNames: node.own?.commandNames,
+    onHandlerTime: (handler, tookMs) => node.inspector.cpuWaits.noteHandler(handler, tookMs),
     announcedByAll: environment.announcedByAll,
     hasRunWithoutMachine: node.options.hasAlwaysHadMachine === false,
     coordinator: (host) => {

@@ -9,6 +9,7 @@ import { surveyClients } from "../operations/application/survey.ts";
 import { CpuWaits } from "../operations/diagnostics/cpu-waits.ts";
 import type { DelayMonitor } from "../operations/diagnostics/delays.ts";
 import { type DiskLagMonitor, knownCommitIndex } from "../operations/diagnostics/disk-lag.ts";
+import { HandlerBugs } from "../operations/diagnostics/handler-bugs.ts";
 import type { Why } from "../operations/diagnostics/leader-change/explain.ts";
 import type { WhyUpdate } from "../operations/diagnostics/leader-change/history.ts";
 import { NodeMetrics } from "../operations/diagnostics/metrics/node-metrics.ts";
@@ -32,6 +33,7 @@ import { type NodeId, sameMember } from "../raft/core/types.ts";
 import type { NodeReport } from "../raft/driver/report.ts";
 import type { Clock, WallClock } from "../raft/ports/clock.ts";
 import type { CommandNames } from "../raft/ports/command-names.ts";
+import type { Logger } from "../raft/ports/log.ts";
 import type { MemoryUsage } from "../raft/ports/memory.ts";
 import type { StoreState } from "../store/state.ts";
 import type { Store } from "../store/store.ts";
@@ -47,6 +49,7 @@ export interface InspectorDeps {
   readonly link: Pick<NatsLink, "isUp" | "server">;
   readonly store: Store;
   readonly clock: Clock & WallClock;
+  readonly log: Logger;
 }
 
 /** The parts of a node that exist once it belongs to a cluster. */
@@ -64,12 +67,14 @@ const REPORTED_NAMESPACES_MAX = 50;
 export class NodeInspector {
   readonly metrics: NodeMetrics;
   readonly jobs: JobMonitor;
+  readonly handlerBugs: HandlerBugs;
   readonly cpuWaits = new CpuWaits();
   running: RunningParts | null = null;
   coordinator: StoreCoordinator | null = null;
   listener: Pick<NatsClientListener, "load" | "commandWaitMs" | "readWaitMs" | "useOfLease"> | null = null;
   rivals: Pick<Rivals, "current"> | null = null;
   typedMachine: CommandNames | null = null;
+  moduleHash: string | null = null;
   delays: DelayMonitor | null = null;
   diskLag: DiskLagMonitor | null = null;
   slowness: SlownessMonitor | null = null;
@@ -83,6 +88,7 @@ export class NodeInspector {
     this.#deps = deps;
     this.metrics = new NodeMetrics(deps.clock);
     this.jobs = new JobMonitor(deps.store, deps.clock);
+    this.handlerBugs = new HandlerBugs(deps.clock, deps.log);
   }
 
   /** Adds a source of alarms, which is called for each status and returns the alarms that are raised at that moment. */
@@ -113,6 +119,7 @@ export class NodeInspector {
       status: this.status(),
       applyLag,
       watchers,
+      handlerBugs: this.handlerBugs.counts,
       limitUse: this.#limitUse(),
       clientLoad,
       jobs: this.jobs.latest(),
@@ -125,16 +132,15 @@ export class NodeInspector {
     return all.slice(0, REPORTED_NAMESPACES_MAX);
   }
 
-  #slownessNotes(): Pick<NodeStatus, "endedAlarms" | "cpuShortage"> {
+  #slownessNotes(): Pick<NodeStatus, "endedAlarms" | "cpuShortage" | "slowHandler"> {
     const nowMs = this.#deps.clock.nowMs();
     const endedAlarms = this.slowness?.endedAlarmsAt(this.#lastLeaderChange?.term ?? 0, nowMs) ?? [];
-    const cpuShortage = this.cpuWaits.shortage(nowMs);
-    return { ...(endedAlarms.length > 0 && { endedAlarms }), ...(cpuShortage && { cpuShortage }) };
+    return { ...(endedAlarms.length > 0 && { endedAlarms }), ...this.cpuWaits.shortage(nowMs) };
   }
 
   status(): NodeStatus {
     const { id, incarnation, version, link } = this.#deps;
-    const { running } = this;
+    const { running, moduleHash } = this;
     const store = usageOf(this.#deps.store.state);
     const namespaces = namespacesOf(this.#deps.store, this.listener?.load().namespacesRefused ?? null);
     const rivalId = this.rivals?.current;
@@ -144,6 +150,7 @@ export class NodeInspector {
       version,
       ...(link.server && { natsServer: link.server }),
       ...(rivalId && { rivalId }),
+      ...(moduleHash && { moduleHash }),
       store,
       namespaces,
       lastLeaderChange: this.#lastLeaderChange,
@@ -154,7 +161,7 @@ export class NodeInspector {
       return { ...known, notReady, report: null, waitingFor: this.waitingFor, alarms: [] };
     }
     const report = running.report();
-    const own = ownAlarms(report, namespaces, this.#deps.store.memoryAlarm);
+    const own = [...ownAlarms(report, namespaces), ...memoryAlarms(this.#deps.store, this.typedMachine)];
     const alarms = [...own, ...this.#alarmSources.flatMap((source) => source())];
     const memory = running.memory();
     const notReady = whyNotReady(running.state, report, alarms, this.diskLag?.isLagging);
@@ -222,11 +229,7 @@ function usageOf(state: StoreState): StoreUsage {
   };
 }
 
-function ownAlarms(
-  { id, diskFull }: NodeReport,
-  { count, fullest, refusedSubject }: NamespacesStatus,
-  memoryAlarm: NodeId | null,
-): Alarm[] {
+function ownAlarms({ id, diskFull }: NodeReport, { count, fullest, refusedSubject }: NamespacesStatus): Alarm[] {
   const alarms: Alarm[] = [];
   if (diskFull) alarms.push({ type: "diskFull", node: id, message: `the disk of ${id} is full`, values: {} });
   for (const { name: namespace, bytes, quotaBytes } of fullest) {
@@ -238,9 +241,18 @@ function ownAlarms(
     const message = `NATS does not let ${id} subscribe to ${refusedSubject}, so no namespace but default is served`;
     alarms.push({ type: "permissions", node: id, message, values: { subject: refusedSubject } });
   }
-  if (memoryAlarm !== null) {
-    const message = `${memoryAlarm} is short of memory, so the store refuses to grow: delete keys, or give the nodes more memory`;
-    alarms.push({ type: "memory", node: memoryAlarm, message, values: {} });
-  }
   return alarms;
+}
+
+/** The advice names the larger of the store and the typed state machine. */
+function memoryAlarms({ memoryAlarm: node, namespaces }: Store, machine: CommandNames | null): Alarm[] {
+  if (node === null) return [];
+  const storeBytes = namespaces.all().reduce((sum, { state }) => sum + state.bytes, 0);
+  const machineBytes = machine?.stateBytes ?? 0;
+  const advice =
+    machineBytes > storeBytes
+      ? `the state machine holds ${machineBytes} bytes and the store ${storeBytes}: shrink the machine's state`
+      : "delete keys";
+  const message = `${node} is short of memory, so the store refuses to grow: ${advice}, or give the nodes more memory`;
+  return [{ type: "memory", node, message, values: machineBytes === 0 ? {} : { storeBytes, machineBytes } }];
 }

@@ -109,6 +109,7 @@ export class OpenNode {
       link,
       store,
       clock: environment.clock,
+      log: options.log,
     });
     if (environment.serviceVersion !== undefined) this.#listenToOperator();
   }

@@ -24,8 +24,9 @@ import type { SuccessionGuard } from "./bootstrap/succession-guard.ts";
 import type { NodeEnvironment, NodeObserver, NodeOptions } from "./environment.ts";
 import type { LeaseCell } from "./lease-cell.ts";
 import { type OpenNode, openNode } from "./open-node.ts";
-import { type LoadedMachine, loadMachine, openWithMachineCheck } from "./state-machine-module.ts";
+import { type LoadedMachine, loadMachine, moduleHashOf, openWithMachineCheck } from "./state-machine-module.ts";
 import type { NodeApi, NodeSettings, OpenedNode } from "./worker/protocol.ts";
+import type { HandlerWrapper } from "./wrapped-handlers.ts";
 
 export interface RuntimeSettings extends Omit<NodeSettings, "stateMachine"> {
   /** A node in the caller's thread may have a definition in place of a module. */
@@ -79,12 +80,23 @@ export class NodeRuntime implements NodeApi {
 
   async open(natsServers: readonly string[]): Promise<OpenedNode> {
     const { folder, stateMachine } = this.#settings;
-    const machine = stateMachine === null ? null : await loadMachine(stateMachine, this.#deps.environment.wrapHandler);
+    const { wrapHandler = (_, call) => call() } = this.#deps.environment;
+    const notingBugs: HandlerWrapper = (name, call, kind) => {
+      try {
+        return wrapHandler(name, call, kind);
+      } catch (error) {
+        if (machine?.kind === "typed") this.#node?.inspector.handlerBugs.note({ kind, name }, error);
+        throw error;
+      }
+    };
+    const moduleHash = typeof stateMachine === "string" ? moduleHashOf(stateMachine) : null;
+    const machine: LoadedMachine | null = stateMachine === null ? null : await loadMachine(stateMachine, notingBugs);
     const options = this.#nodeOptions(natsServers, machine);
     if (this.#isClosing) throw this.#notRunning();
     const open = (wasStore: boolean): Promise<OpenNode> =>
       openNode({ ...options, hasAlwaysHadMachine: machine !== null && !wasStore }, this.#deps.environment);
     this.#node = await openWithMachineCheck(folder, machine?.kind ?? "store", open);
+    this.#node.inspector.moduleHash = moduleHash;
     if (this.#isClosing) await this.#node.close();
     const { identity, formation, latest } = this.#opened();
     this.#isRestart = formation !== null;

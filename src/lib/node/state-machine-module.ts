@@ -5,7 +5,8 @@
  * If the module fails before the first command, the node does not start and the error names the file. The state machine
  * receives each command and query as a plain Uint8Array of its own, which it may keep or change.
  */
-import { existsSync, writeFileSync } from "node:fs";
+import { createHash } from "node:crypto";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { GraftError, invalidOption, isRecord, reasonOf } from "../errors.ts";
@@ -39,6 +40,25 @@ export function machineUrl(module: string | URL): string {
   if (typeof module !== "string") throw invalidOption("stateMachine", module, MODULE_ALLOWED);
   if (module.startsWith("file:")) return module;
   return pathToFileURL(resolve(module)).href;
+}
+
+/** A thread imports each URL once, so a node that starts again in the same thread runs the code of the first start. */
+const moduleHashes = new Map<string, string>();
+
+/** Returns the SHA-256 of a module's file, or null if the URL names no readable file. Call it before the import. */
+export function moduleHashOf(url: string): string | null {
+  try {
+    const hash =
+      moduleHashes.get(url) ??
+      createHash("sha256")
+        .update(readFileSync(new URL(url)))
+        .digest("hex");
+    moduleHashes.set(url, hash);
+    return hash;
+  } catch {
+    // A loader may still resolve the URL. Otherwise the import reports the error.
+    return null;
+  }
 }
 
 /**

@@ -1,35 +1,50 @@
 /**
- * Passes each call of the application's state machine through a wrapper. The lab uses this to show a handler its
- * node's faulty clock, and to put the stack of a handler's error into a test's output.
+ * Passes each call of the application's state machine through a wrapper. A node uses this to log the bugs of
+ * handlers. The lab also shows a handler its node's faulty clock, and puts the stack of its error into a test's output.
  */
 import type { StateMachine } from "../raft/ports/state-machine.ts";
 import type { InputSchema, MachineDefinition } from "../store/machine/definition.ts";
+import type { CallKind } from "../store/machine/format.ts";
 
 /**
  * Must return or throw what `call` does. `handler` is the name of a typed command or query, also while the command's
  * validator runs. For a state machine of bytes it is "apply" or "query".
  */
-export type HandlerWrapper = <Output>(handler: string, call: () => Output) => Output;
+export type HandlerWrapper = <Output>(handler: string, call: () => Output, kind: CallKind) => Output;
 
 const wrapped =
-  <Input extends unknown[], Output>(name: string, handler: (...input: Input) => Output, wrapper: HandlerWrapper) =>
+  <Input extends unknown[], Output>(
+    kind: CallKind,
+    name: string,
+    handler: (...input: Input) => Output,
+    wrapper: HandlerWrapper,
+  ) =>
   (...input: Input): Output =>
-    wrapper(name, () => handler(...input));
+    wrapper(name, () => handler(...input), kind);
 
 export function wrappedDefinition(definition: MachineDefinition, wrapper: HandlerWrapper): MachineDefinition {
-  const all = (handlers: object): object =>
-    Object.fromEntries(Object.entries(handlers).map(([name, handler]) => [name, wrapped(name, handler, wrapper)]));
+  const all = (kind: CallKind, handlers: object): object =>
+    Object.fromEntries(
+      Object.entries(handlers).map(([name, handler]) => [name, wrapped(kind, name, handler, wrapper)]),
+    );
   const wrappedSchema = (name: string, schema: InputSchema): InputSchema => ({
-    "~standard": { validate: wrapped(name, (input: unknown) => schema["~standard"].validate(input), wrapper) },
+    "~standard": {
+      validate: wrapped("command", name, (input: unknown) => schema["~standard"].validate(input), wrapper),
+    },
   });
   const schemas = Object.entries(definition.schemas).map(([name, schema]) => [name, wrappedSchema(name, schema)]);
   const { commands, queries } = definition;
-  return { ...definition, commands: all(commands), queries: all(queries), schemas: Object.fromEntries(schemas) };
+  return {
+    ...definition,
+    commands: all("command", commands),
+    queries: all("query", queries),
+    schemas: Object.fromEntries(schemas),
+  };
 }
 
 /** `machine` must be a plain object whose methods do not use `this`. */
 export const wrappedMachine = (machine: StateMachine, wrapper: HandlerWrapper): StateMachine => ({
   ...machine,
-  apply: wrapped("apply", machine.apply, wrapper),
-  query: wrapped("query", machine.query, wrapper),
+  apply: wrapped("command", "apply", machine.apply, wrapper),
+  query: wrapped("query", "query", machine.query, wrapper),
 });

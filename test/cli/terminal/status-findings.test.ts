@@ -123,6 +123,45 @@ test("a node that is short of CPU is named, and the cluster stays healthy", () =
   expect(addedLines(status, "zh")).toEqual([expect.stringMatching(/n2 的 CPU 不足.*10\.0 s.*61%/)]);
 });
 
+test("a slow handler is named in place of the CPU, and the cluster stays healthy", () => {
+  const slowHandler = { kind: "query", name: "total", waitedPercent: 61, windowMs: 10_000 } as const;
+  const status = judged([asReceived(statusOf("n1", {}, { slowHandler })), statusOf("n2"), statusOf("n3")]);
+  expect(status.state).toBe("healthy");
+  expect(addedLines(status)).toEqual([expect.stringMatching(/^WARNING: .* n1 .* 61% .*10\.0 s.* the query "total"/)]);
+  expect(addedLines(status, "zh")).toEqual([expect.stringMatching(/10\.0 s.*n1.*61%.*查询 "total"/)]);
+  expect(essenceOfFindings(status)).not.toEqual(essenceOfFindings(HEALTHY));
+});
+
+test.each([
+  ["diskSlow", { syncMs: 800 }],
+  ["leaseTooShort", { roundTripMs: 800 }],
+] as const)("the alarm %s names a handler in place of the CPU and the connection", (type, time) => {
+  const values = { ...time, handler: "earn", handlerKind: "command", waitedPercent: 70 };
+  const alarm = { type, node: "n1", message: "", values };
+  expect(alarmText(alarm, "en")).toMatch(/^(?!.*(CPU|connection)).*800 ms.*70%.*the command "earn"/);
+  expect(alarmText(alarm, "zh")).toMatch(/^(?!.*(CPU|连接)).*800 ms.*70%.*命令 "earn"/);
+});
+
+/** Each letter is the hash of one node's module, and a dash is a node without one. */
+const withModules = (hashes: string): ClusterStatus =>
+  judged(
+    [...hashes].map((hash, at) =>
+      asReceived(statusOf(`n${at + 1}`, {}, hash === "-" ? {} : { moduleHash: hash.repeat(64) })),
+    ),
+  );
+
+test("different modules are shown with their nodes, and the cluster stays healthy", () => {
+  const status = withModules("abb");
+  expect(status.state).toBe("healthy");
+  expect(addedLines(status)).toEqual([expect.stringContaining("aaaaaaaaaaaa on n1 (leader); bbbbbbbbbbbb on n2, n3.")]);
+  expect(addedLines(status, "zh")).toEqual([expect.stringContaining("n2、n3 为 bbbbbbbbbbbb")]);
+  expect(essenceOfFindings(status)).not.toEqual(essenceOfFindings(withModules("bbb")));
+});
+
+test.each(["aaa", "a-a", "--a"])("the modules %s are not shown, because no two differ", (hashes) => {
+  expect(addedLines(withModules(hashes))).toEqual([]);
+});
+
 test.each([
   ["disk", /^n1 has a slow disk: a sync has taken 800 ms(?!.*CPU)/, /^n1 的磁盘很慢：.*800 ms(?!.*CPU)/],
   ["cpu", /^n1 is short of CPU: a sync has taken 800 ms.* 70%(?!.*disk)/, /^n1 的 CPU 不足.*800 ms.*70%(?!.*磁盘)/],

@@ -1,5 +1,6 @@
 /** Compares the figures that a node computes for its status and its metrics with known values. */
 import { expect, test } from "vitest";
+import { alarmText } from "../../../src/i18n/status-messages.ts";
 import { NodeInspector } from "../../../src/lib/node/inspector.ts";
 import type { StoreCoordinator } from "../../../src/lib/node/server/coordinator/coordinator.ts";
 import { formatMetrics } from "../../../src/lib/operations/probes/prometheus.ts";
@@ -11,8 +12,10 @@ import { VirtualClock } from "../../support/virtual-clock.ts";
 
 const self = { id: "n2", incarnation: "00" };
 
+const log = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} };
+
 const inspectorOf = (store: Store) =>
-  new NodeInspector({ ...self, version: "0.0.0", link: { isUp: true }, store, clock: new VirtualClock() });
+  new NodeInspector({ ...self, version: "0.0.0", link: { isUp: true }, store, clock: new VirtualClock(), log });
 
 test.each([
   ["has the committed entries", 70, 50, 40],
@@ -88,4 +91,25 @@ test("the alarm quota advises a command that changes the full namespace, and not
   expect(inspector.status().alarms).toMatchObject([
     { type: "quota", message: expect.stringContaining("graft limits set --namespace shop storeBytes=") },
   ]);
+});
+
+test.each([
+  [50_000, /state machine holds/, /状态机占/],
+  [15_000, /[Dd]elete keys/, /删除一些键/],
+])("the memory alarm compares a state machine of %i bytes with all namespaces together", (stateBytes, en, zh) => {
+  const configuration = configurationOfVoters([self]);
+  const hardState = { term: 1, votedFor: null };
+  const state = initialState({ self, configuration, hardState, entries: [], timing: DEFAULT_TIMING, seed: 1 });
+  const store = storeOf([
+    ["shop", 10_000, 0],
+    ["bank", 10_000, 0],
+  ]);
+  store.namespaces.alarm.node = "n3";
+  const inspector = inspectorOf(store);
+  inspector.running = { state, report: () => reportOf("n2"), memory: () => null };
+  inspector.typedMachine = { hasOutcomes: true, stateBytes } as NodeInspector["typedMachine"];
+  const [alarm] = inspector.status().alarms;
+  expect([alarm.message, alarmText(alarm, "en"), alarmText(alarm, "zh")]).toEqual(
+    [en, en, zh].map((advice) => expect.stringMatching(advice)),
+  );
 });

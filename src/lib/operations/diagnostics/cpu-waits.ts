@@ -3,9 +3,14 @@
  *
  * Each sample of the event loop counts with its lateness, or with the thread's wait for a core if that is longer. A CPU
  * limit stops a process for less than the period of the samples, so lateness alone can miss it.
+ *
+ * A handler of the typed state machine makes the loop late too. Of each sample, the handlers that have run since the
+ * previous one get as much as they took, less the thread's wait for a core. A handler that gets more than half of the
+ * time is named in place of the CPU.
  */
 import { SLOW_SYNC_MS } from "../../raft/core/extensions/sync-time.ts";
-import type { CpuShortage } from "../operator/node-status.ts";
+import type { HandlerName } from "../../raft/driver/slow-calls.ts";
+import type { CpuShortage, SlowHandler } from "../operator/node-status.ts";
 import type { TimeSpan } from "./leader-change/stalls.ts";
 
 const KEPT_MS = 60_000;
@@ -25,10 +30,44 @@ const JUDGED_MS_MIN = 1000;
 /** A sync passes between threads a few times. If it takes longer than this many waits, the disk may be slow too. */
 const WAITS_PER_SYNC_MAX = 10;
 
+/** The values of an alarm during which a handler has held up the event loop. */
+export interface HandlerCause {
+  readonly handler: string;
+  readonly handlerKind: HandlerName["kind"];
+  readonly waitedPercent: number;
+}
+
 /** The values that an alarm `diskSlow` has besides `syncMs`. `cause` is absent if the figures do not decide it. */
-export interface SyncCause {
+export interface SyncCause extends Partial<HandlerCause> {
   readonly cause?: "disk" | "cpu";
-  readonly waitedPercent?: number;
+}
+
+/** Sums of time by handler. */
+class HandlerTimes {
+  readonly #times = new Map<string, { readonly handler: HandlerName; readonly ms: number }>();
+  totalMs = 0;
+
+  add(handler: HandlerName, ms: number): void {
+    const key = `${handler.kind} ${handler.name}`;
+    this.#times.set(key, { handler, ms: ms + (this.#times.get(key)?.ms ?? 0) });
+    this.totalMs += ms;
+  }
+
+  addShareOf(other: HandlerTimes, share: number): void {
+    for (const { handler, ms } of other.#times.values()) this.add(handler, share * ms);
+  }
+
+  /** Returns a handler with more than `ms`, or null. */
+  above(ms: number): HandlerName | null {
+    return [...this.#times.values()].find((time) => time.ms > ms)?.handler ?? null;
+  }
+}
+
+interface Wait extends TimeSpan {
+  /** The calls since the previous sample. */
+  readonly calls: HandlerTimes | null;
+  /** How much of the wait those calls explain. */
+  readonly callsMs: number;
 }
 
 interface Waits {
@@ -37,31 +76,52 @@ interface Waits {
   /** The share without the longest wait, because a single pause is no lack of CPU. */
   readonly repeatedShare: number;
   readonly longestMs: number;
+  /** The handler that has taken more than half of the waits. */
+  readonly handler: HandlerName | null;
 }
 
 export class CpuWaits {
-  readonly #waits: TimeSpan[] = [];
+  readonly #waits: Wait[] = [];
+  #calls: HandlerTimes | null = null;
   #isMeasured = false;
+
+  noteHandler(handler: HandlerName, tookMs: number): void {
+    this.#calls ??= new HandlerTimes();
+    this.#calls.add(handler, tookMs);
+  }
 
   note(nowMs: number, lateMs: number, waitedMs: number): void {
     this.#isMeasured = true;
+    const calls = this.#calls;
+    this.#calls = null;
     const ms = Math.max(lateMs, waitedMs);
     if (ms < WAIT_MS_MIN) return;
-    this.#waits.push({ fromMs: nowMs - ms, untilMs: nowMs });
+    const callsMs = Math.min(lateMs, Math.max(0, (calls?.totalMs ?? 0) - waitedMs));
+    this.#waits.push({ fromMs: nowMs - ms, untilMs: nowMs, calls, callsMs });
     while ((this.#waits[0]?.untilMs ?? nowMs) < nowMs - KEPT_MS) this.#waits.shift();
   }
 
-  /** Returns null unless the node is short of CPU. */
-  shortage(nowMs: number): CpuShortage | null {
-    const { percent, repeatedShare } = this.#within({ fromMs: nowMs - SHORTAGE_WINDOW_MS, untilMs: nowMs });
-    return repeatedShare < SHORTAGE_SHARE ? null : { waitedPercent: percent, windowMs: SHORTAGE_WINDOW_MS };
+  /** Says what holds up the event loop, if it has lost much of the last seconds. */
+  shortage(nowMs: number): { readonly cpuShortage?: CpuShortage; readonly slowHandler?: SlowHandler } {
+    const { percent, repeatedShare, handler } = this.#within({ fromMs: nowMs - SHORTAGE_WINDOW_MS, untilMs: nowMs });
+    if (repeatedShare < SHORTAGE_SHARE) return {};
+    const shortage = { waitedPercent: percent, windowMs: SHORTAGE_WINDOW_MS };
+    return handler === null ? { cpuShortage: shortage } : { slowHandler: { ...handler, ...shortage } };
+  }
+
+  /** Returns the handler that has kept holding up the event loop during `time`, or null. */
+  handlerDuring(time: TimeSpan): HandlerCause | null {
+    const { handler, repeatedShare, percent } = this.#judged(time);
+    if (handler === null || repeatedShare < CPU_FROM_SHARE) return null;
+    return { handler: handler.name, handlerKind: handler.kind, waitedPercent: percent };
   }
 
   /** Says why syncs took up to `syncMs` during `time`. */
-  causeOf(syncMs: number, { fromMs, untilMs }: TimeSpan): SyncCause {
+  causeOf(syncMs: number, time: TimeSpan): SyncCause {
     if (!this.#isMeasured) return {};
-    const spanMs = Math.min(KEPT_MS, Math.max(JUDGED_MS_MIN, untilMs - fromMs));
-    const waits = this.#within({ fromMs: untilMs - spanMs, untilMs });
+    const handler = this.handlerDuring(time);
+    if (handler !== null) return handler;
+    const waits = this.#judged(time);
     const waitedPercent = waits.percent;
     if (waits.share < DISK_BELOW_SHARE) return { cause: "disk", waitedPercent };
     // A busy host may have a slow disk too. More CPU ends the alarm only if the sync is fast without the waits.
@@ -71,16 +131,24 @@ export class CpuWaits {
     return isCpu ? { cause: "cpu", waitedPercent } : { waitedPercent };
   }
 
+  #judged({ fromMs, untilMs }: TimeSpan): Waits {
+    const spanMs = Math.min(KEPT_MS, Math.max(JUDGED_MS_MIN, untilMs - fromMs));
+    return this.#within({ fromMs: untilMs - spanMs, untilMs });
+  }
+
   #within(time: TimeSpan): Waits {
+    const handlers = new HandlerTimes();
     let sumMs = 0;
     let longestMs = 0;
-    for (const { fromMs, untilMs } of this.#waits) {
+    for (const { fromMs, untilMs, calls, callsMs } of this.#waits) {
       const ms = Math.max(0, Math.min(untilMs, time.untilMs) - Math.max(fromMs, time.fromMs));
       sumMs += ms;
       longestMs = Math.max(longestMs, ms);
+      if (calls !== null && ms > 0) handlers.addShareOf(calls, (ms / (untilMs - fromMs)) * (callsMs / calls.totalMs));
     }
     const spanMs = Math.max(1, time.untilMs - time.fromMs);
     const share = Math.min(1, sumMs / spanMs);
-    return { percent: Math.round(100 * share), share, repeatedShare: (sumMs - longestMs) / spanMs, longestMs };
+    const repeatedShare = (sumMs - longestMs) / spanMs;
+    return { percent: Math.round(100 * share), share, repeatedShare, longestMs, handler: handlers.above(sumMs / 2) };
   }
 }

@@ -10,7 +10,7 @@ import { heldLeaseMs, holderMarginMs, type Term } from "../../raft/core/types.ts
 import type { Logger } from "../../raft/ports/log.ts";
 import type { Alarm, EndedAlarm } from "../operator/node-status.ts";
 import { AlarmCondition } from "./alarm-condition.ts";
-import type { CpuWaits, SyncCause } from "./cpu-waits.ts";
+import type { CpuWaits, HandlerCause, SyncCause } from "./cpu-waits.ts";
 
 const SAMPLE_EVERY_MS = 100;
 
@@ -42,7 +42,7 @@ export class SlownessMonitor {
     const { state, log, cpuWaits } = deps;
     this.#deps = deps;
     this.#disk = new AlarmCondition(state, log, (ms, time) => diskAlarm(state, ms, cpuWaits.causeOf(ms, time)));
-    this.#lease = new AlarmCondition(state, log, (ms) => leaseAlarm(state, ms));
+    this.#lease = new AlarmCondition(state, log, (ms, time) => leaseAlarm(state, ms, cpuWaits.handlerDuring(time)));
     this.#queue = new AlarmCondition(state, log, (ms) => queueAlarm(state, ms));
     this.#reads = new AlarmCondition(state, log, (ms) => readsAlarm(state, ms));
   }
@@ -106,26 +106,32 @@ function diskAlarm({ self: { id } }: ServerState, syncMs: number, why: SyncCause
     cpu: `${id} is short of CPU: ${sync}, and its event loop was held up for ${why.waitedPercent}% of the time`,
     unknown: `the disk of ${id} is slow, or the node is short of CPU: ${sync}. If graft_event_loop_delay_seconds is high too, check its CPU, and otherwise its volume`,
   };
-  return { type: "diskSlow", node: id, values: { syncMs, ...why }, message: messages[why.cause ?? "unknown"] };
+  const message = why.handler === undefined ? messages[why.cause ?? "unknown"] : `on ${id}, ${sync}, ${heldUpBy(why)}`;
+  return { type: "diskSlow", node: id, values: { syncMs, ...why }, message };
 }
+
+const heldUpBy = ({ handler, handlerKind, waitedPercent }: Partial<HandlerCause>): string =>
+  `while the event loop was held up for ${waitedPercent}% of the time, mostly by the ${handlerKind} ${JSON.stringify(handler)}: make that handler faster`;
 
 /**
  * The leader cannot tell whether it is slow itself or all links are, and longer timeouts would keep a slow leader in
  * office. So they come last. The advised lease holds a heartbeat interval and two round trips, and the timeouts leave
  * half as much again.
  */
-function leaseAlarm(state: ServerState, roundTripMs: number): Alarm {
+function leaseAlarm(state: ServerState, roundTripMs: number, cause: HandlerCause | null): Alarm {
   const { timing, self } = state;
   const roundedUp = (ms: number): number => Math.ceil(ms / 50) * 50;
   const leaseMs = heldLeaseMs(configurationIn(state));
   const advisedLeaseMs = roundedUp(2 * roundTripMs + timing.heartbeatMs);
   const advisedTimeoutMinMs = Math.max(timing.electionTimeoutMinMs, roundedUp(1.5 * advisedLeaseMs));
   const advisedTimeoutMaxMs = Math.max(timing.electionTimeoutMaxMs, 2 * advisedTimeoutMinMs);
+  const lapse = `the lease of ${leaseMs} ms keeps lapsing, because a majority takes ${roundTripMs} ms to answer the leader ${self.id}`;
+  const advice = `check its connection to NATS and its CPU, and try another leader with graft members lead. If that one is as slow, give every node leaseMs ${advisedLeaseMs} and election timeouts of ${advisedTimeoutMinMs} to ${advisedTimeoutMaxMs} ms`;
   return {
     type: "leaseTooShort",
     node: self.id,
-    message: `the lease of ${leaseMs} ms keeps lapsing, because a majority takes ${roundTripMs} ms to answer the leader ${self.id}: check its connection to NATS and its CPU, and try another leader with graft members lead. If that one is as slow, give every node leaseMs ${advisedLeaseMs} and election timeouts of ${advisedTimeoutMinMs} to ${advisedTimeoutMaxMs} ms`,
-    values: { roundTripMs, leaseMs, advisedLeaseMs, advisedTimeoutMinMs, advisedTimeoutMaxMs },
+    message: cause === null ? `${lapse}: ${advice}` : `${lapse}, ${heldUpBy(cause)}`,
+    values: { roundTripMs, leaseMs, advisedLeaseMs, advisedTimeoutMinMs, advisedTimeoutMaxMs, ...cause },
   };
 }
 

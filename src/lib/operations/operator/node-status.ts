@@ -45,6 +45,7 @@ export interface Alarm {
    * `diskSlow` and `diskHung`: a sync on `node` takes `values.syncMs`. `leaseTooShort`: the round trip of the
    * leader `node` is too long for its lease. `commandsQueued`: commands wait `values.waitMs` for their turn.
    * `readsQueued`: reads wait that long. For `diskSlow`, `values.cause` is "disk" or "cpu" if the figures decide it.
+   * `diskSlow` and `leaseTooShort` have `values.handler` if that handler has held up the node's event loop.
    */
   readonly type: (typeof ALARM_TYPES)[number];
   /**
@@ -65,6 +66,12 @@ export interface EndedAlarm extends Alarm {
 export interface CpuShortage {
   readonly waitedPercent: number;
   readonly windowMs: number;
+}
+
+/** The handler of the typed state machine that took most of the time for which the node's event loop was held up. */
+export interface SlowHandler extends CpuShortage {
+  readonly kind: "command" | "query";
+  readonly name: string;
 }
 
 /** Keeps one alarm for each type, node and namespace. Of those that name an index, it keeps the one with the lowest. */
@@ -146,6 +153,11 @@ export interface NodeStatus {
   readonly memory?: MemoryUsage;
   /** Present if the node belongs to a cluster and has a typed state machine. */
   readonly machine?: MachineStatus;
+  /**
+   * The SHA-256 of the file of the state machine's module, in hex, as the node loaded it. It does not cover the files
+   * that the module imports. Absent if the node has loaded no such file.
+   */
+  readonly moduleHash?: string;
   readonly alarms: readonly Alarm[];
   /** The latest leader change that the node has seen since its start. */
   readonly lastLeaderChange: Why | null;
@@ -153,6 +165,8 @@ export interface NodeStatus {
   readonly endedAlarms?: readonly EndedAlarm[];
   /** Present if the node is short of CPU. That is no alarm. */
   readonly cpuShortage?: CpuShortage;
+  /** Present in place of `cpuShortage` if one handler is the cause. */
+  readonly slowHandler?: SlowHandler;
 }
 
 export const encodeStatus = (status: NodeStatus): Uint8Array =>
@@ -168,6 +182,8 @@ const USAGE = {
 };
 
 const ALARM = { type: isKnownOrLater, node: orNull(isName), message: isText, values: isValues };
+
+const SHORTAGE = { waitedPercent: isNumber, windowMs: isNumber };
 
 const isStatus = shaped<NodeStatus>({
   id: isName,
@@ -186,10 +202,12 @@ const isStatus = shaped<NodeStatus>({
   }),
   memory: optional(isMemoryUsage),
   machine: optional(shaped<MachineStatus>({ logs: isKnownOrLater, bytes: orNull(isNumber) })),
+  moduleHash: optional(isText),
   alarms: listOf(shaped<Alarm>(ALARM)),
   lastLeaderChange: orNull(isWhy),
   endedAlarms: optional(listOf(shaped<EndedAlarm>({ ...ALARM, endedAgoMs: isNumber }))),
-  cpuShortage: optional(shaped<CpuShortage>({ waitedPercent: isNumber, windowMs: isNumber })),
+  cpuShortage: optional(shaped<CpuShortage>(SHORTAGE)),
+  slowHandler: optional(shaped<SlowHandler>({ ...SHORTAGE, kind: isKnownOrLater, name: isText })),
 });
 
 /** Returns null for any other message. */

@@ -101,6 +101,11 @@ function nodeMetrics({ status, ...sample }: NodeSample): Metric[] {
       "Proposals that failed after they had left the leader's queue. See also graft_requests_shed_total.",
       by("code", sample.proposalsFailed),
     ),
+    counter(
+      "handler_bugs_total",
+      "Calls of typed handlers that threw a TypeError, ReferenceError or RangeError on this node.",
+      by("error", sample.handlerBugs),
+    ),
     histogram(
       "commit_duration_seconds",
       "Time from when a proposal leaves the leader's queue to its result. See also graft_requests_queued.",

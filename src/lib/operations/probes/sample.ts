@@ -15,6 +15,8 @@ export interface NodeSample extends MetricValues {
   readonly applyLag: number;
   /** The watches and election observers that wait on this node. Only a leader has any. */
   readonly watchers: number;
+  /** The errors of typed handlers that look like bugs, by the name of the error. */
+  readonly handlerBugs: Readonly<Record<string, number>>;
   /** The namespaces that are nearest to a limit on leases, claims or watches. */
   readonly limitUse: readonly LimitUse[];
   /** Null until the node belongs to a cluster. */

@@ -17,6 +17,7 @@ import type { StepTracer } from "../ports/trace.ts";
 import type { Transport, TransportIdentity } from "../ports/transport.ts";
 import type { Sessions } from "./apply/sessions.ts";
 import type { MemoryGuardPorts } from "./memory/memory-guard.ts";
+import type { HandlerTimeListener } from "./slow-calls.ts";
 
 /** The effect with which the core reports a change of role, term or leader. */
 export type Announcement = Extract<Effect, { type: "announce" }>;
@@ -56,6 +57,7 @@ export interface DriverDeps {
   readonly coordinator: (host: CoordinatorHost) => Coordinator;
   /** Present if the user's state machine is a typed one. `state.preferences` must then hold its announcement. */
   readonly commandNames?: CommandNames | undefined;
+  readonly onHandlerTime?: HandlerTimeListener | undefined;
   /** Returns an announcement of commands that every member has made outside the protocol. See `CommandGate`. */
   readonly announcedByAll?: (() => string) | undefined;
   /** Whether a node without the typed state machine has used this data folder. See `StateComparison`. */

@@ -27,16 +27,51 @@ test.each([
 });
 
 test("a node is short of CPU while it has lost a third of the last 10 s", () => {
-  expect(sampled(30).shortage(10_000)).toBeNull();
-  expect(sampled(40).shortage(10_000)).toEqual({ waitedPercent: 40, windowMs: 10_000 });
-  expect(sampled(40).shortage(13_000)).toBeNull();
+  expect(sampled(30).shortage(10_000)).toEqual({});
+  expect(sampled(40).shortage(10_000)).toEqual({ cpuShortage: { waitedPercent: 40, windowMs: 10_000 } });
+  expect(sampled(40).shortage(13_000)).toEqual({});
 });
 
 test("a single long pause is neither a lack of CPU nor proof of a slow disk", () => {
   const waits = new CpuWaits();
   waits.note(10_000, 6000, 0);
-  expect(waits.shortage(10_000)).toBeNull();
+  expect(waits.shortage(10_000)).toEqual({});
   expect(waits.causeOf(6000, LAST_SECONDS)).toEqual({ waitedPercent: 100 });
+});
+
+/** Notes, every 500 ms for 10 s, the time of each command and then a sample. */
+function withCommands(tookMs: Record<string, number>, lateMs: number, waitedMs = 0): CpuWaits {
+  const waits = new CpuWaits();
+  for (let atMs = 500; atMs <= 10_000; atMs += 500) {
+    for (const [name, ms] of Object.entries(tookMs)) waits.noteHandler({ kind: "command", name }, ms);
+    waits.note(atMs, lateMs, waitedMs);
+  }
+  return waits;
+}
+
+test.each([
+  ["it takes most of the time", withCommands({ quick: 30, earn: 450 }, 350), true],
+  ["the thread also waits a little for a core", withCommands({ earn: 450 }, 350, 100), true],
+  ["it is slow because the thread waits for a core", withCommands({ earn: 450 }, 350, 300), false],
+  ["something else takes most of the time", withCommands({ earn: 150 }, 350), false],
+  ["three handlers share the time", withCommands({ earn: 200, spend: 140, count: 140 }, 350), false],
+])("a handler is named in place of the CPU only if it holds up the event loop: %s", (_, waits, isNamed) => {
+  const shortage = { waitedPercent: 70, windowMs: 10_000 };
+  const slowHandler = { kind: "command", name: "earn", ...shortage };
+  expect(waits.shortage(10_000)).toEqual(isNamed ? { slowHandler } : { cpuShortage: shortage });
+  expect(waits.causeOf(450, LAST_SECONDS).handler).toBe(isNamed ? "earn" : undefined);
+});
+
+test("a handler is not blamed for stalls during which it has not run", () => {
+  const waits = new CpuWaits();
+  for (let atMs = 1000; atMs <= 10_000; atMs += 1000) {
+    for (const beforeMs of [900, 800, 700, 600]) {
+      waits.noteHandler({ kind: "query", name: "busy" }, 90);
+      waits.note(atMs - beforeMs, 0, 0);
+    }
+    waits.note(atMs, 500, 0);
+  }
+  expect(Object.keys(waits.shortage(10_000))).toEqual(["cpuShortage"]);
 });
 
 test("stalls that are shorter than the usual period are measured while detail is needed", () => {

@@ -17,7 +17,10 @@ function monitored(leaseMs = 300, readWaitMs = () => 0) {
   const log = { info: keep("info"), warn: keep("warn") };
   const cpuWaits = new CpuWaits();
   const monitor = new SlownessMonitor({ state, log, cpuWaits, readWaitMs, commandWaitMs: () => commandWaitMs });
-  const run = (forMs, { syncMs = 10, roundTripMs = 10, waitMs = 0, isFull = false, lateMs = null } = {}) => {
+  const run = (
+    forMs,
+    { syncMs = 10, roundTripMs = 10, waitMs = 0, isFull = false, lateMs = null, handler = null } = {},
+  ) => {
     commandWaitMs = waitMs;
     for (const endMs = nowMs + forMs; nowMs < endMs; nowMs += 10) {
       if (nowMs - state.diskBusySinceMs >= syncMs) {
@@ -27,6 +30,7 @@ function monitored(leaseMs = 300, readWaitMs = () => 0) {
       const answered = state.role.rounds?.findLast(({ sentAtMs }) => nowMs - sentAtMs >= roundTripMs);
       if (answered) receiveFrom(state, b, 1, heartbeatAck(answered.round), nowMs);
       on(state, { type: "wake" }, nowMs);
+      if (handler !== null) cpuWaits.noteHandler({ kind: "command", name: handler }, 9);
       if (lateMs !== null && nowMs % 100 < 10) cpuWaits.note(nowMs, lateMs, 0);
       monitor.poll(nowMs, isFull);
     }
@@ -57,6 +61,16 @@ test.each([
   expect(logged).toEqual([expect.stringMatching(line)]);
   expect(monitor.hasSlowSync).toBe(true);
   expect(run(2_800, { lateMs: 0 })).toMatchObject([{ values: { cause } }]);
+});
+
+test.each([
+  ["diskSlow", { syncMs: 430 }],
+  ["leaseTooShort", { roundTripMs: 250 }],
+])("the alarm %s names the handler that holds up the event loop, and neither CPU nor connection", (type, slowness) => {
+  const [alarm] = monitored().run(10_000, { ...slowness, lateMs: 80, handler: "earn" });
+  expect(alarm).toMatchObject({ type, values: { handler: "earn", handlerKind: "command" } });
+  expect(alarm.message).toContain('the command "earn"');
+  expect(alarm.message).not.toMatch(/CPU|connection/);
 });
 
 test("an ended alarm is kept with its worst value for the elections that it has lasted through, and for no other", () => {

@@ -16,6 +16,7 @@ const sampleOf = (status: Partial<NodeStatus> = {}, metrics = new NodeMetrics({ 
   status: statusOf("n2", {}, { memory: MEMORY, ...status }),
   applyLag: 4,
   watchers: 0,
+  handlerBugs: {},
   limitUse: [],
   jobs: {
     atMs: 0,

@@ -58,6 +58,7 @@ const sampleWith = (report: Partial<NodeReport> = {}): NodeSample => ({
   eventLoopDelay: histogramOf(6, 5700),
   applyLag: 58,
   watchers: 59,
+  handlerBugs: { TypeError: 60 },
   limitUse: [
     {
       namespace: "bank",
@@ -144,6 +145,7 @@ const METRICS: readonly (readonly [name: string, type: string, value: number | S
   ["leader_changes_total", "counter", { '{cause="crash"}': 52 }],
   ["proposals_committed_total", "counter", 64],
   ["proposals_pending", "gauge", 53],
+  ["handler_bugs_total", "counter", { '{error="TypeError"}': 60 }],
   ["proposals_failed_total", "counter", { '{code="OVERLOADED"}': 54 }],
   ["commit_duration_seconds", "histogram", buckets(4, 5.5)],
   ["wal_fsync_duration_seconds", "histogram", buckets(5, 5.6)],
