@@ -53,6 +53,18 @@ describe.each([
     },
   );
 
+  test.skipIf(!hasTerminal)("shows what graft cluster really prints after the leader's site is isolated", async () => {
+    const { args, lines } = transcriptOf("cluster --sites");
+    const terminal = new Terminal(args);
+    await terminal.seen(THREE_NODES_COMMITTED);
+    terminal.type("transfer n1\r");
+    await terminal.seen(/^n1 +eu +(leader|领导者) /m);
+    terminal.type("isolate eu\r");
+    for (const line of lines) await expect.poll(() => shapeOf(terminal.text())).toContain(line);
+    terminal.type("quit\r");
+    expect(await terminal.exitCode()).toBe(0);
+  });
+
   test("shows the table that graft bench really prints, apart from the numbers", { timeout: 200_000 }, async () => {
     const { args, lines } = transcriptOf("bench");
     const { status, output } = await run("bench", args);

@@ -10,7 +10,7 @@ import type { Readable } from "node:stream";
 import { failureMessage } from "../../i18n/error-message.ts";
 import type { Language } from "../../i18n/language.ts";
 import { translatorFor } from "../../i18n/messages.ts";
-import { connectLine, noteLine, summaryLine } from "../../lab/cluster/text/event-line.ts";
+import { connectLines, noteLine, summaryLine } from "../../lab/cluster/text/event-line.ts";
 import { EventLines } from "../../lab/cluster/text/event-lines.ts";
 import { clipSpans, type Span, span, spansText } from "../../lab/cluster/text/span.ts";
 import { chaosLines } from "../../lab/console/chaos-text.ts";
@@ -120,7 +120,7 @@ export function liveView(
       const line = eventLines.lineFor(event, atMs);
       if (isAlreadyShown || line === null) redraw();
       else print(line(language));
-      if (event.type === "clusterStarted") print(connectLine(translate, event, atMs));
+      if (event.type === "clusterStarted") for (const note of connectLines(translate, event, atMs)) print(note);
     },
     chaos(note, atMs) {
       for (const line of chaosLines(translate, note, atMs)) print(line);

@@ -20,7 +20,7 @@ import { completionOf } from "../../lab/console/prompt-completion.ts";
 import { PromptExecutor } from "../../lab/console/prompt-executor.ts";
 import { parsePromptLine } from "../../lab/console/prompt-grammar.ts";
 import { columnOf, problemLines } from "../../lab/console/prompt-text.ts";
-import type { RunningCluster } from "../../lab/console/running-cluster.ts";
+import { placesOf, type RunningCluster } from "../../lab/console/running-cluster.ts";
 import { markAt } from "../../lab/console/scenario-text.ts";
 import { ANSWER_INDENT, type ConsoleView, PROMPT_SIGN, type PromptArea } from "../../lab/console/view.ts";
 import type { ClusterCommandEnvironment } from "../environment.ts";
@@ -89,7 +89,7 @@ export class Prompt {
       onInterrupt: onQuit,
       onEnd: onQuit,
       onSuspend: () => area.suspend(),
-      complete: (line) => completionOf(line, { nodeIds: cluster.nodeIds, keys: this.#keys }),
+      complete: (line) => completionOf(line, { nodeIds: cluster.nodeIds, places: placesOf(cluster), keys: this.#keys }),
     });
     this.#releases = [area.onForegroundChange((isInForeground) => this.#editor.setRaw(isInForeground))];
     const offers = firstCommands(this.#translate, cluster.nodeIds.length);
@@ -123,7 +123,7 @@ export class Prompt {
 
   async #run(line: string): Promise<void> {
     const { nodeIds } = this.#deps.cluster;
-    const parsed = parsePromptLine(line, nodeIds);
+    const parsed = parsePromptLine(line, nodeIds, placesOf(this.#deps.cluster));
     if (parsed.type === "nothing") return;
     this.#lines += 1;
     this.#echo(line);

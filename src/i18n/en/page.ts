@@ -62,6 +62,7 @@ export const PAGE_EN = {
   "fault.disconnect": "no NATS",
   "fault.disk": "disk fault",
   "fault.other": "faulty",
+  "node.site": "Site",
   "node.role": "Role",
   "node.term": "Term",
   "node.vote": "Vote",

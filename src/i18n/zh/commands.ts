@@ -129,6 +129,8 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
 
   "line.clusterStarted": "集群 {name} 已启动，共 {size} 个节点，NATS 地址 {nats}",
   "line.connect": "客户端这样连接：{call}",
+  "line.connectInSite": "位于 {site} 的客户端这样连接：{call}",
+  "line.nodeStartedInSite": "{node} 已在 {site} 启动",
   "line.nodeStarted": "{node} 已启动",
   "line.firstPreVote": "刚连上，还不知道领导者",
   "line.stateChange": "{node} {from} → {to}，任期 {term}（{cause}）",
@@ -153,6 +155,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "table.leads": "领导者 {node}",
   "table.noLeader": "暂无领导者",
   "table.node": "节点",
+  "table.site": "站点",
   "table.role": "角色",
   "table.currentTerm": "任期",
   "table.leader": "领导者",

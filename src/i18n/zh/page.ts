@@ -61,6 +61,7 @@ export const PAGE_ZH = {
   "fault.disconnect": "与 NATS 断开",
   "fault.disk": "磁盘故障",
   "fault.other": "有故障",
+  "node.site": "站点",
   "node.role": "角色",
   "node.term": "任期",
   "node.vote": "选票",

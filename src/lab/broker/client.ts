@@ -5,7 +5,7 @@
  * subscriptions and receives nothing, and its remaining input is ignored, even within the same packet.
  */
 
-import type { Place } from "../faults/routes.ts";
+import type { HostPlace } from "../faults/routes.ts";
 import type { ClientSocket } from "./client-socket.ts";
 import { isProtected, type Traffic } from "./disconnect-events.ts";
 import { type CloseReason, ERROR_TEXTS, publishViolation } from "./error-texts.ts";
@@ -50,7 +50,7 @@ export class Client implements Receiver, OperationHandlers {
   /** Whether the client has sent CONNECT. */
   introduced = false;
   /** The site of the port on which the client has connected, and the name in its CONNECT. */
-  place: Place;
+  place: HostPlace;
   readonly #deps: BrokerClientDeps;
   readonly #socket: ClientSocket;
   readonly #parser: Parser;

@@ -7,12 +7,12 @@
  * With sites or a partition, a message goes to the subscriptions that the publisher's site knows of (`routes.ts`). So
  * the table keeps a subscription that has ended until all sites know that.
  */
-import { type Destination, type Lifetime, type Place, Routes } from "../faults/routes.ts";
+import { type Destination, type HostPlace, type Lifetime, Routes } from "../faults/routes.ts";
 import type { Publication } from "./parser.ts";
 import { type Pattern, SubscriptionTable } from "./subscriptions.ts";
 
 export interface Receiver extends Destination {
-  readonly place: Place;
+  readonly place: HostPlace;
   /** Returns false if the client has disconnected, or has disabled the echo of its own messages. */
   deliver(subscription: BrokerSubscription, publication: Publication, publisher: Receiver | null): boolean;
   /** Called so that the client removes its own record of the subscription. */
@@ -63,7 +63,7 @@ export class Router {
    * Returns whether any subscriber accepted the message, as far as the server at `from` knows. `publisher` is null for
    * the broker's own messages.
    */
-  publish(publication: Publication, publisher: Receiver | null, from: Place): boolean {
+  publish(publication: Publication, publisher: Receiver | null, from: HostPlace): boolean {
     const match = this.#table.match(publication.subject);
     let taken = false;
     for (const subscription of match.plain) {
@@ -84,7 +84,7 @@ export class Router {
     all: readonly BrokerSubscription[],
     publication: Publication,
     publisher: Receiver | null,
-    from: Place,
+    from: HostPlace,
   ): boolean {
     const members = this.routes.isIdle ? all : all.filter((member) => this.#isKnown(member, from));
     if (members.length === 0) return false;
@@ -96,11 +96,16 @@ export class Router {
     return false;
   }
 
-  #isKnown({ receiver, lifetime }: BrokerSubscription, from: Place): boolean {
+  #isKnown({ receiver, lifetime }: BrokerSubscription, from: HostPlace): boolean {
     return this.routes.knows(from, receiver.place, lifetime);
   }
 
-  #send(subscription: BrokerSubscription, publication: Publication, publisher: Receiver | null, from: Place): boolean {
+  #send(
+    subscription: BrokerSubscription,
+    publication: Publication,
+    publisher: Receiver | null,
+    from: HostPlace,
+  ): boolean {
     const { receiver } = subscription;
     if (this.routes.isIdle || this.routes.isDirect(from, receiver.place))
       return this.#deliver(subscription, publication, publisher);

@@ -27,7 +27,7 @@ import type { Cause } from "../../lib/raft/core/effect.ts";
 import type { Index, NodeId } from "../../lib/raft/core/types.ts";
 import type { ActiveFault, InjectOptions } from "../faults/active-fault.ts";
 import type { Fault } from "../faults/fault.ts";
-import { sidesIsolating } from "../faults/sites.ts";
+import { type Places, withTheRest } from "../faults/sites.ts";
 import { faultText } from "../faults/write-fault.ts";
 import type { ClusterAccess } from "./access.ts";
 import { type BrokerHandle, openBroker, serversAt } from "./broker-handle.ts";
@@ -169,18 +169,14 @@ export class Cluster {
     return new ClusterSite(name, {
       nodeIds: () => this.nodeIds.filter((id) => sites.of(id) === name),
       access: () => this.#accessAt(name),
-      isolate: (options) => this.inject({ type: "partition", sides: sidesIsolating([name], sites.names) }, options),
+      isolate: (options) => this.inject({ type: "partition", sides: withTheRest([[name]], this.places) }, options),
     });
   }
 
-  /** @internal */
-  get siteNames(): readonly string[] {
-    return this.#sites.names;
-  }
-
-  /** All nodes, each with its site if the cluster has sites. @internal */
-  get nodeSites(): ReadonlyMap<NodeId, string | null> {
-    return new Map(this.nodeIds.map((id) => [id, this.#sites.of(id)]));
+  /** What a partition can name. @internal */
+  get places(): Places {
+    const nodeSites = new Map(this.nodeIds.map((id) => [id, this.#sites.of(id)]));
+    return { nodeSites, sites: this.#sites.names, clients: this.#namedClients.names };
   }
 
   /**
@@ -288,14 +284,15 @@ export class Cluster {
     // exist.
     const known = this.#data.nodeNames().sort(byNumber);
     for (const id of known.length > 0 ? known : firstIds(this.#options.size ?? SIZE_DEFAULT)) this.#nodes.spawn(id);
-    const { servers } = await this.#broker;
+    const broker = await this.#broker;
     const { path: folder, isTemporary } = this.#data;
     const wiped = await startNodes({
       nodes: this.#nodes,
       folder,
       isTemporary,
       options: this.#options,
-      servers,
+      servers: broker.servers,
+      siteServers: new Map(this.#sites.names.map((site) => [site, serversAt(broker, site)])),
       emit: this.#emit,
     });
     void this.#membership.readmit(wiped);
@@ -614,7 +611,8 @@ export class Cluster {
       // The injector is updated before the event is emitted, because a listener may inject a fault at once. A node that
       // is being stopped does not count as started.
       if (this.#nodes.find(node)?.isDismissed !== true) this.#faults.nodeStarted(node);
-      this.#emit({ type: "nodeStarted", node });
+      const site = this.#sites.of(node);
+      this.#emit({ type: "nodeStarted", node, ...(site !== null && { site }) });
     }
     if (event.type !== "announce") return;
     const { from, to, cause } = event.announcement;

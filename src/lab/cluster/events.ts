@@ -16,9 +16,15 @@ export interface EventError {
 
 /** An event of a cluster, as `onEvent` receives it. */
 export type ClusterEvent =
-  /** `nats` is the address that the nodes use. */
-  | { readonly type: "clusterStarted"; readonly size: number; readonly name: string; readonly nats: string }
-  | { readonly type: "nodeStarted"; readonly node: NodeId }
+  /** `nats` is the address that the nodes use. With sites, it is near to all of them, and `sites` has their own. */
+  | {
+      readonly type: "clusterStarted";
+      readonly size: number;
+      readonly name: string;
+      readonly nats: string;
+      readonly sites?: Readonly<Record<string, string>>;
+    }
+  | { readonly type: "nodeStarted"; readonly node: NodeId; readonly site?: string }
   | {
       readonly type: "stateChange";
       readonly node: NodeId;

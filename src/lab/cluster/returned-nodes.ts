@@ -7,6 +7,7 @@
  */
 import { type ErrorCode, GraftError } from "../../lib/errors.ts";
 import type { NodeId } from "../../lib/raft/core/types.ts";
+import { amongNodes } from "../faults/sites.ts";
 import type { ClusterEvent, EventError } from "./events.ts";
 import { nodesCutOffBy } from "./faults/quorum.ts";
 
@@ -17,10 +18,15 @@ export class ReturnedNodes {
   /** The nodes that were stopped on request, were cut off by a fault that has ended, or were sent a snapshot. */
   readonly #wereAway = new Set<NodeId>();
   readonly #errors = new Map<NodeId, EventError>();
+  readonly #nodeSites = new Map<NodeId, string | null>();
 
   observe(event: ClusterEvent): void {
-    if (event.type === "faultEnded") for (const node of nodesCutOffBy(event.active.fault)) this.#wereAway.add(node);
-    if (event.type === "nodeStarted") this.#errors.delete(event.node);
+    if (event.type === "faultEnded")
+      for (const node of nodesCutOffBy(amongNodes(event.active.fault, this.#nodeSites))) this.#wereAway.add(node);
+    if (event.type === "nodeStarted") {
+      this.#errors.delete(event.node);
+      this.#nodeSites.set(event.node, event.site ?? null);
+    }
     if (event.type !== "nodeStopped" && event.type !== "nodeGivenUp") return;
     const { node, error } = event;
     if (error === null) this.#wereAway.add(node);

@@ -29,8 +29,9 @@ export interface StartDeps {
   /** The folder is deleted when the cluster stops. */
   readonly isTemporary: boolean;
   readonly options: CheckedOptions;
-  /** The NATS addresses that the nodes use. */
+  /** The NATS addresses that the nodes use, unless they stand in sites. */
   readonly servers: readonly string[];
+  readonly siteServers: ReadonlyMap<string, readonly string[]>;
   readonly emit: (event: ClusterEvent) => void;
 }
 
@@ -44,7 +45,7 @@ type Opened = Map<NodeId, OpenedNode>;
 
 /** Resolves once all members run. Returns the members that restarted with an empty folder and must be re-added. */
 export async function startNodes(deps: StartDeps): Promise<readonly Member[]> {
-  const { nodes, folder, isTemporary, options, servers, emit } = deps;
+  const { nodes, folder, isTemporary, options, servers, siteServers, emit } = deps;
   const { name, size } = options;
   const opened = await openAll(nodes.all, options);
   const roster = rosterOf(folder, opened);
@@ -57,7 +58,9 @@ export async function startNodes(deps: StartDeps): Promise<readonly Member[]> {
     roster?.formation ?? newFormation(opened, options, isTemporary ? temporaryId(randomHex) : randomHex);
   // External servers may already carry a cluster of this name. A broker that this cluster started cannot.
   if (roster === null && options.nats.length > 0) await nodes.all[0]?.reserveName(formation);
-  emit({ type: "clusterStarted", size: nodes.all.length, name, nats: servers.map(withoutCredentials).join(",") });
+  const nats = servers.map(withoutCredentials).join(",");
+  const sites = Object.fromEntries([...siteServers].map(([site, addresses]) => [site, addresses.join(",")]));
+  emit({ type: "clusterStarted", size: nodes.all.length, name, nats, ...(siteServers.size > 0 && { sites }) });
   for (const node of roster?.nonMembers ?? []) emit({ type: "nodeRemoved", node });
   warnOfOverridden(options, formation.configuration);
   await allOrFirstError(

@@ -6,6 +6,7 @@
 import { joinClauses } from "../../i18n/clauses.ts";
 import { formatSpan } from "../../i18n/format.ts";
 import type { MessageKey, Translate } from "../../i18n/messages.ts";
+import { printable } from "../../i18n/text-width.ts";
 import type { DiskFault, Fault, FaultLink, Filter, LinkCondition } from "../faults/fault.ts";
 import { isDoneOnce } from "../faults/kinds-of-fault.ts";
 
@@ -48,7 +49,11 @@ function clauses(translate: Translate, fault: Fault<string>): string[] {
     case "corrupt":
       return fault.nodes.map((node) => translate("prompt.did.flip", { node, file: fault.file }));
     case "partition":
-      return [translate("prompt.did.partition", { sides: sidesText(translate, fault.sides) })];
+      return [
+        translate(fault.holds ? "prompt.did.holds" : "prompt.did.partition", {
+          sides: sidesText(translate, fault.sides),
+        }),
+      ];
     case "cut":
       return [translate("prompt.did.cut", { links: linksText(translate, fault.links) })];
     case "link":
@@ -108,7 +113,7 @@ const blockClause = (translate: Translate, { kind, from, to }: Filter<string>): 
   });
 
 const sidesText = (translate: Translate, sides: readonly (readonly string[])[]): string =>
-  sides.map((side) => `[${side.join(", ")}]`).join(translate("prompt.sides"));
+  sides.map((side) => `[${printable(side.join(", "))}]`).join(translate("prompt.sides"));
 
 /** The scenario language allows one link, in one direction or in both. */
 function linksText(translate: Translate, [link, back]: readonly FaultLink<string>[]): string {

@@ -16,6 +16,8 @@ export type NodeRowStatus = "starting" | "answering" | "noAnswer" | "hung" | "do
 
 export interface NodeRow {
   readonly id: string;
+  /** Absent if the cluster has no sites. */
+  readonly site?: string | undefined;
   readonly status: NodeRowStatus;
   /** Null until the first report after the node's start. */
   readonly report: Pick<
@@ -127,14 +129,20 @@ function nodeLines(
   numbers: NumberFormat,
 ): Span[][] {
   const shown = rows.length + 1 <= available.rows ? rows : rows.slice(0, Math.max(0, available.rows - 2));
-  const cells = [headings(translate), ...shown.map((row) => nodeCells(translate, row, numbers))];
-  const lines = aligned(cells, [0, roleColumns(translate)], available.columns);
+  const cells = [
+    headings(translate, rows),
+    ...shown.map((row) => nodeCells(translate, haveSites(rows) ? { ...row, site: row.site ?? NONE } : row, numbers)),
+  ];
+  const lines = aligned(cells, [0, ...(haveSites(rows) ? [0] : []), roleColumns(translate)], available.columns);
   const hidden = rows.length - shown.length;
   return hidden === 0 ? lines : [...lines, [span(translate("table.more", { count: hidden }), "dim")]];
 }
 
-export const headings = (translate: Translate): Cell[] => [
+const haveSites = (rows: readonly NodeRow[]): boolean => rows.some(({ site }) => site !== undefined);
+
+export const headings = (translate: Translate, rows: readonly NodeRow[]): Cell[] => [
   cell(translate("table.node"), "dim"),
+  ...(haveSites(rows) ? [cell(translate("table.site"), "dim")] : []),
   cell(translate("table.role"), "dim"),
   numberCell(translate("table.currentTerm"), "dim"),
   cell(translate("table.leader"), "dim"),
@@ -148,7 +156,7 @@ export const headings = (translate: Translate): Cell[] => [
 
 export function nodeCells(
   translate: Translate,
-  { id, status, report }: NodeRow,
+  { id, site, status, report }: NodeRow,
   numbers: NumberFormat = WHOLE_NUMBERS,
 ): Cell[] {
   const style = status === "answering" ? "plain" : "dim";
@@ -157,6 +165,7 @@ export function nodeCells(
     numberCell(value === undefined ? NONE : format(value), style);
   return [
     cell(id, known?.role === "leader" && status === "answering" ? "bold" : "plain"),
+    ...(site === undefined ? [] : [cell(site)]),
     roleCell(translate, status, report),
     number(known?.term, numbers.term),
     cell(known?.leader ?? NONE, style),

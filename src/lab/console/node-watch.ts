@@ -29,7 +29,8 @@ export class NodeWatch {
    * Applies an event at once. Events arrive before reports, and the table must not contradict the event line above it.
    */
   observe(event: ClusterEvent): void {
-    if (event.type === "nodeStarted") this.#replace({ id: event.node, status: "starting", report: null });
+    if (event.type === "nodeStarted")
+      this.#replace({ id: event.node, site: event.site, status: "starting", report: null });
     if (event.type === "nodeStopped") this.#replace({ id: event.node, status: "down", report: null });
     if (event.type === "nodeHung") this.#hung(event.node);
     if (event.type === "nodeRemoved") this.#nodes.delete(event.node);
@@ -83,6 +84,6 @@ export class NodeWatch {
   #replace(row: NodeRow): void {
     const watched = this.#nodes.get(row.id);
     if (watched === undefined) this.#nodes.set(row.id, { row, request: null });
-    else Object.assign(watched, { row, request: null });
+    else Object.assign(watched, { row: { ...watched.row, ...row }, request: null });
   }
 }

@@ -27,7 +27,7 @@ import type { PromptCommand } from "./prompt-command.ts";
 import { PromptExecutor } from "./prompt-executor.ts";
 import { parsePromptLine } from "./prompt-grammar.ts";
 import { columnOf, problemLines } from "./prompt-text.ts";
-import type { RunningCluster } from "./running-cluster.ts";
+import { placesOf, type RunningCluster } from "./running-cluster.ts";
 import { markAt } from "./scenario-text.ts";
 import { ANSWER_INDENT, type ConsoleView, PROMPT_SIGN, type WatchedEvent } from "./view.ts";
 
@@ -179,7 +179,7 @@ class PageView implements ConsoleView {
   async enter(line: string, language: Language): Promise<void> {
     if (this.#running === null || !this.#options.takesCommands) return;
     const { cluster, executors } = this.#running;
-    const parsed = parsePromptLine(line, cluster.nodeIds);
+    const parsed = parsePromptLine(line, cluster.nodeIds, placesOf(cluster));
     if (parsed.type === "nothing") return;
     this.#echo(line);
     if (parsed.type === "problem") {
@@ -242,7 +242,7 @@ class PageView implements ConsoleView {
       type: "state",
       name: this.#about.name,
       summary: clusterSummary(translate, { nats: this.#about.nats, rows, runningMs: nowMs - this.#about.startedAtMs }),
-      headings: headings(translate),
+      headings: headings(translate, rows),
       leader,
       nodes: rows.map((row) => ({ ...placeInRing(row, leader), cells: nodeCells(translate, row) })),
       faults: faults.length === 0 ? [] : faultsLine(translate, faults),

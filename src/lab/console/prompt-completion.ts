@@ -4,6 +4,7 @@
  */
 import { toHalfWidth } from "../../lib/platform/full-width.ts";
 import { MESSAGE_KINDS } from "../faults/message-kinds.ts";
+import { NO_PLACES, type Places } from "../faults/sites.ts";
 import type { ExpectedToken } from "../scenario/language/cursor.ts";
 import { expectedAfter } from "./prompt-grammar.ts";
 import { PROMPT_KEYWORDS } from "./prompt-tokens.ts";
@@ -17,6 +18,7 @@ export interface Completion {
 
 export interface CompletionContext {
   readonly nodeIds: readonly string[];
+  readonly places?: Places;
   /** The keys that have been written or read at the prompt. */
   readonly keys: readonly string[];
 }
@@ -38,13 +40,17 @@ export function completionOf(line: string, known: CompletionContext): Completion
 }
 
 const candidatesAfter = (before: string, known: CompletionContext): string[] =>
-  expectedAfter(before, known.nodeIds).flatMap((one) => candidatesOf(one, known));
+  expectedAfter(before, known.nodeIds, known.places).flatMap((one) => candidatesOf(one, known));
 
-function candidatesOf(one: ExpectedToken, { nodeIds, keys }: CompletionContext): readonly string[] {
+function candidatesOf(one: ExpectedToken, { nodeIds, keys, places = NO_PLACES }: CompletionContext): readonly string[] {
   if (one.type === "literal") return [one.text];
   switch (one.kind) {
     case "node":
       return [...nodeIds, "leader", "follower"];
+    case "site":
+      return places.sites;
+    case "client":
+      return places.clients.filter((name) => /^[A-Za-z_][\w-]*$/.test(name));
     case "messageKind":
       return Object.keys(MESSAGE_KINDS);
     case "time":

@@ -26,7 +26,7 @@ import type { ChaosControl } from "./prompt-chaos.ts";
 import type { PromptCommand } from "./prompt-command.ts";
 import { commandHelpLines, promptHelpLines, sidesLines } from "./prompt-text.ts";
 import { isPromptKeyword } from "./prompt-tokens.ts";
-import type { RunningCluster, RunningClusterNode } from "./running-cluster.ts";
+import { placesOf, type RunningCluster, type RunningClusterNode } from "./running-cluster.ts";
 import { whyLines } from "./why-text.ts";
 
 export interface PromptAnswer {
@@ -146,6 +146,7 @@ export class PromptExecutor {
       fault,
       (name) => this.#idOf(name),
       (name) => this.#idsOf(name),
+      placesOf(cluster),
     );
     await this.#quietly(() => cluster.inject(resolved, { force, ...(forMs === null ? {} : { forMs }) }));
     return faultAnswer(this.#translate, resolved, forMs ?? lifetimeOf(resolved), this.#deps.isOnPage === true);
@@ -342,6 +343,8 @@ export class PromptExecutor {
       const key = this.#deps.isOnPage ? "prompt.breaksQuorum.page" : "prompt.breaksQuorum";
       return [translate(key, { fault, shortage: quorumClause(translate, error.values), needed })];
     }
+    if (isGraftError(error) && error.values.reason === "twoMeanings")
+      return [translate("prompt.twoMeanings", { name: printable(String(error.values.value)) })];
     if (isGraftError(error) && error.code === "INVALID_OPTION" && error.values.option === "sides")
       return sidesLines(translate, this.#deps.cluster.nodeIds);
     return [failureMessage(this.#deps.language, error)];

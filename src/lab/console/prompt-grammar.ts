@@ -9,6 +9,7 @@
 import { toHalfWidth } from "../../lib/platform/full-width.ts";
 import { CHAOS_LEVELS } from "../chaos/plan.ts";
 import { SIMULATED_KEYWORDS } from "../faults/kinds-of-fault.ts";
+import { NO_PLACES, type Places } from "../faults/sites.ts";
 import { type ExpectedToken, ParseError, type SyntaxProblem, TokenCursor } from "../scenario/language/cursor.ts";
 import { Names, NODE_ID, needNode, needNumber, takeLifetime, takeNode } from "../scenario/language/keywords.ts";
 import { takeFault, takeFaultEnding } from "../scenario/language/parse-fault.ts";
@@ -21,9 +22,11 @@ import { isPromptKeyword, LIVE_FAULT_KEYWORDS, PROMPT_KEYWORDS, type PromptKeywo
 class ClusterNames extends Names {
   readonly #ids: readonly string[];
 
-  constructor(ids: readonly string[]) {
+  constructor(ids: readonly string[], { sites, clients }: Places) {
     super();
     this.#ids = ids;
+    this.sites.push(...sites);
+    for (const client of clients) this.giveClient(client);
   }
 
   override isNode(name: string): boolean {
@@ -33,7 +36,7 @@ class ClusterNames extends Names {
 
 type Rule = (cursor: TokenCursor, names: Names) => PromptCommand;
 
-export function parsePromptLine(line: string, nodeIds: readonly string[]): ParsedLine {
+export function parsePromptLine(line: string, nodeIds: readonly string[], places = NO_PLACES): ParsedLine {
   const [, gap = "", typed = ""] = /^(\s*)(\S*)/.exec(toHalfWidth(line)) ?? [];
   const column = gap.length + 1;
   const keyword = ALIASES[typed] ?? typed;
@@ -44,7 +47,7 @@ export function parsePromptLine(line: string, nodeIds: readonly string[]): Parse
     return { type: "problem", problem: { type: "simulatedOnly", column, keyword } };
   if (!isPromptKeyword(keyword)) return { type: "problem", problem: { type: "unknownCommand", column, keyword } };
   try {
-    return { type: "command", command: commandOf(keyword, line, new ClusterNames(nodeIds)) };
+    return { type: "command", command: commandOf(keyword, line, new ClusterNames(nodeIds, places)) };
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
     return { type: "problem", problem: { type: "notUnderstood", keyword, problem: error.problem } };
@@ -139,8 +142,12 @@ function keyCommand(type: KeyCommand["type"], line: string): KeyCommand {
 const PROBE_CHARACTER = "\u{1}";
 
 /** Returns the tokens that may follow `before`, or none if `before` itself is invalid. */
-export function expectedAfter(before: string, nodeIds: readonly string[]): readonly ExpectedToken[] {
-  const parsed = parsePromptLine(before + PROBE_CHARACTER, nodeIds);
+export function expectedAfter(
+  before: string,
+  nodeIds: readonly string[],
+  places = NO_PLACES,
+): readonly ExpectedToken[] {
+  const parsed = parsePromptLine(before + PROBE_CHARACTER, nodeIds, places);
   if (parsed.type !== "problem" || parsed.problem.type !== "notUnderstood") return [];
   const { problem }: { problem: SyntaxProblem } = parsed.problem;
   return problem.found === PROBE_CHARACTER ? problem.expected : [];

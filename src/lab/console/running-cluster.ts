@@ -7,6 +7,7 @@ import type { Cluster } from "../cluster/cluster.ts";
 import type { ClusterNode } from "../cluster/cluster-node.ts";
 import type { InjectOptions } from "../faults/active-fault.ts";
 import type { Fault } from "../faults/fault.ts";
+import { NO_PLACES, type Places } from "../faults/sites.ts";
 
 export type RunningClusterNode = Pick<ClusterNode, "running" | "report" | "inspect" | "transferLeadership" | "heal">;
 
@@ -26,3 +27,5 @@ export interface RunningCluster
   /** Injects random faults under load and checks the results. */
   chaos(options: ChaosOptions): Promise<ChaosReport>;
 }
+
+export const placesOf = ({ lab }: RunningCluster): Places => lab?.places ?? NO_PLACES;

@@ -10,6 +10,7 @@ import { within } from "../../lib/platform/deadline.ts";
 import type { Timing } from "../../lib/raft/core/types.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { ClusterEvent } from "../cluster/events.ts";
+import { amongNodes, NO_PLACES } from "../faults/sites.ts";
 import type { CancellableTimers } from "./cancellable-timers.ts";
 import { faultMark } from "./fault-mark.ts";
 import { FEED_PERIOD_MS, type Feed } from "./feed.ts";
@@ -73,10 +74,12 @@ export class LabObserver {
       case "nodeStopped":
       case "nodeRemoved":
         return this.#stopped(event.node, event.type === "nodeStopped" ? "down" : "removed", atMs);
-      case "faultBegan":
+      case "faultBegan": {
         this.#marks += 1;
         this.#markIds.set(event.active.id, this.#marks);
-        return feed.fault(faultMark(this.#marks, event.active.fault, atMs, event.statement));
+        const { nodeSites } = this.#running?.cluster.places ?? NO_PLACES;
+        return feed.fault(faultMark(this.#marks, amongNodes(event.active.fault, nodeSites), atMs, event.statement));
+      }
       case "faultEnded":
         feed.faultEnded(this.#markIds.get(event.active.id) ?? 0, atMs);
         this.#markIds.delete(event.active.id);

@@ -58,12 +58,21 @@ export class LabSession {
     });
     this.#running = { cluster, about, stories };
     this.#observer.start(cluster, timing);
-    this.#feed.set(about);
+    this.#sendAbout();
+  }
+
+  #sendAbout(): void {
+    if (this.#running === null) return;
+    const { cluster, about } = this.#running;
+    const { sites, nodeSites } = cluster.places;
+    const isWriting = this.#stopWriting !== null;
+    this.#feed.set({ ...about, isWriting, ...(sites.length > 0 && { sites: Object.fromEntries(nodeSites) }) });
   }
 
   event(event: ClusterEvent, atMs: number): void {
     this.#observer.event(event, atMs);
     this.#running?.stories.event(event);
+    if (event.type === "nodeStarted" && event.site !== undefined) this.#sendAbout();
   }
 
   /** Notes that the user writes or deletes a key. */
@@ -137,7 +146,7 @@ export class LabSession {
   /** Writes one key at a time. A write that fails is not repeated, because the timeline shows the outage. */
   #setWriting(isWriting: boolean): void {
     if (this.#running === null) return;
-    const { cluster, about } = this.#running;
+    const { cluster } = this.#running;
     let count = 0;
     let isWaiting = false;
     const write = async (): Promise<void> => {
@@ -151,6 +160,6 @@ export class LabSession {
     };
     this.#stopWriting?.();
     this.#stopWriting = isWriting ? this.#environment.timers.every(WRITE_PERIOD_MS, () => isWaiting || write()) : null;
-    this.#feed.set({ ...about, isWriting });
+    this.#sendAbout();
   }
 }

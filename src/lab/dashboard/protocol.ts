@@ -20,6 +20,8 @@ export interface About {
   readonly electionTimeoutMaxMs: number;
   readonly isWriting: boolean;
   readonly blindSpots: readonly BlindSpot[];
+  /** The site of each node, by its id. Absent if the cluster has no sites. */
+  readonly sites?: Readonly<Record<string, string | null>>;
 }
 
 export interface TraceUpdate {

@@ -18,7 +18,7 @@ import { SlowLine } from "./slow-line.ts";
 import { type FaultTimers, realFaultTimers } from "./timers.ts";
 
 /** Where a connection stands. `host` is the name by which a partition can name it. */
-export interface Place {
+export interface HostPlace {
   readonly host: string;
   readonly site: string | null;
 }
@@ -69,8 +69,8 @@ interface Waiting {
 }
 
 interface Transit {
-  readonly from: Place;
-  readonly to: Place;
+  readonly from: HostPlace;
+  readonly to: HostPlace;
   readonly destination: Destination;
   readonly waiting: Waiting;
   readonly bytes: number;
@@ -79,7 +79,7 @@ interface Transit {
 
 /** A subscription that has ended. */
 interface Ended {
-  readonly owner: Place;
+  readonly owner: HostPlace;
   readonly lifetime: Lifetime;
   readonly forget: () => void;
 }
@@ -134,18 +134,18 @@ export class Routes {
   }
 
   /** Call this when a subscription begins. */
-  begin(owner: Place): Lifetime {
+  begin(owner: HostPlace): Lifetime {
     return { began: this.#announce(owner, () => undefined), ended: Infinity };
   }
 
   /** Call this when a subscription ends. The broker keeps it until `forget` is called, when all hosts know. */
-  end(owner: Place, lifetime: Lifetime, forget: () => void): void {
+  end(owner: HostPlace, lifetime: Lifetime, forget: () => void): void {
     lifetime.ended = this.#changes + 1;
     this.#announce(owner, () => this.#forgetOrRemember({ owner, lifetime, forget }));
   }
 
   /** Returns whether the server of `observer` believes that a subscription of `owner` exists. */
-  knows(observer: Place, owner: Place, lifetime: Lifetime): boolean {
+  knows(observer: HostPlace, owner: HostPlace, lifetime: Lifetime): boolean {
     const route = this.#route(owner, observer);
     let known = route?.arrived ?? this.#changes;
     for (const period of this.#periods) {
@@ -156,12 +156,12 @@ export class Routes {
   }
 
   /** Returns whether a message passes at once. Otherwise it must be given to `send`. */
-  isDirect(from: Place, to: Place): boolean {
+  isDirect(from: HostPlace, to: HostPlace): boolean {
     return this.#route(from, to) === undefined && !this.#holds(from, to);
   }
 
   /** Calls `arrive` when the message reaches the server of `to`, unless the connection has ended by then. */
-  send(from: Place, to: Place, destination: Destination, payloadBytes: number, arrive: () => void): void {
+  send(from: HostPlace, to: HostPlace, destination: Destination, payloadBytes: number, arrive: () => void): void {
     const waiting = this.#waiting.get(destination) ?? { bytes: 0 };
     const transit = { from, to, destination, waiting, bytes: payloadBytes + OVERHEAD_BYTES, arrive };
     this.#waiting.set(destination, waiting);
@@ -182,17 +182,17 @@ export class Routes {
     for (const transit of this.#held) if (transit.waiting === waiting) this.#held.delete(transit);
   }
 
-  #route(from: Place, to: Place): Route | undefined {
+  #route(from: HostPlace, to: HostPlace): Route | undefined {
     return this.#routes.get(from.site)?.get(to.site);
   }
 
   /** A delivery can end a connection, and the event of that end must queue behind what is still to be released. */
-  #holds(from: Place, to: Place): boolean {
+  #holds(from: HostPlace, to: HostPlace): boolean {
     return this.#isReleasing || separates(this.#periods[0], from, to);
   }
 
   /** Sends the number of a new change to all other sites, and returns it. */
-  #announce(owner: Place, onArrivedEverywhere: () => void): number {
+  #announce(owner: HostPlace, onArrivedEverywhere: () => void): number {
     const change = ++this.#changes;
     const routes = [...(this.#routes.get(owner.site)?.values() ?? [])];
     let underWay = routes.length;
@@ -245,13 +245,13 @@ export class Routes {
 const existsAt = ({ began, ended }: Lifetime, change: number): boolean => began <= change && change < ended;
 
 /** A host that is on no side of a partition reaches all sides. */
-const separates = (period: Period | undefined, one: Place, other: Place): boolean =>
+const separates = (period: Period | undefined, one: HostPlace, other: HostPlace): boolean =>
   period?.partitions.some((partition) => {
     const side = sideOf(partition, one);
     const otherSide = sideOf(partition, other);
     return side !== undefined && otherSide !== undefined && side !== otherSide;
   }) ?? false;
 
-const sideOf = (partition: Partition, { host, site }: Place): Side | undefined =>
+const sideOf = (partition: Partition, { host, site }: HostPlace): Side | undefined =>
   partition.find(({ hosts }) => hosts.includes(host)) ??
   partition.find(({ sites }) => site !== null && sites.includes(site));

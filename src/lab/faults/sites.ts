@@ -14,6 +14,16 @@ export interface SiteLayout {
   readonly rttMs: Readonly<Record<string, number>>;
 }
 
+/** What a partition can name. */
+export interface Places {
+  /** All nodes, each with its site if the cluster has sites. */
+  readonly nodeSites: ReadonlyMap<NodeId, string | null>;
+  readonly sites: readonly string[];
+  readonly clients: readonly string[];
+}
+
+export const NO_PLACES: Places = { nodeSites: new Map(), sites: [], clients: [] };
+
 export const SITES_MAX = 16;
 export const SITE_RTT_MS_MAX = 10_000;
 
@@ -30,8 +40,11 @@ const ROLES = ["leader", "follower", "followers", "all"];
 
 export const isNodeId = (name: string): boolean => /^n\d+$/.test(name);
 
+/** Returns whether the prompt and scenarios read the name as one or several nodes. */
+export const meansNodes = (name: string): boolean => isNodeId(name) || ROLES.includes(name);
+
 /** A partition lists nodes and sites together, so a site must not have a name that can stand for a node. */
-const isSiteName = (name: string): boolean => SITE_NAME.test(name) && !isNodeId(name) && !ROLES.includes(name);
+export const isSiteName = (name: string): boolean => SITE_NAME.test(name) && !meansNodes(name);
 
 /** `rttMs` is one round trip for all pairs, or one for each pair, whose sites may be in either order. */
 export function siteLayoutOf(sizes: Entries, rttMs: number | Entries): SiteLayout | SiteProblem {
@@ -71,14 +84,38 @@ export function nodeSitesOf(layout: SiteLayout | null): Map<NodeId, string> {
   return new Map(sites.map((site, at) => [`n${at + 1}`, site]));
 }
 
+/**
+ * Like `nodeSitesOf`, for a cluster to which nodes have been added, up to number `nodes`, without naming their sites.
+ */
+export function grownNodeSitesOf(layout: SiteLayout | null, nodes: number): Map<NodeId, string | null> {
+  const nodeSites = new Map<NodeId, string | null>(nodeSitesOf(layout));
+  while (nodeSites.size < nodes)
+    nodeSites.set(`n${nodeSites.size + 1}`, emptiestSite(siteNamesOf(layout), [...nodeSites.values()]) ?? null);
+  return nodeSites;
+}
+
 /** Returns 0 within a site. */
 export const rttBetween = ({ rttMs }: SiteLayout, one: string, other: string): number =>
   rttMs[`${one}:${other}`] ?? rttMs[`${other}:${one}`] ?? 0;
 
-/** Returns the sides of the partition that separates each of the `isolated` sites from all other sites. */
-export function sidesIsolating(isolated: readonly string[], all: readonly string[]): string[][] {
-  const others = all.filter((site) => !isolated.includes(site));
-  return [...isolated.map((site) => [site]), ...(others.length > 0 ? [others] : [])];
+type Sides = readonly (readonly string[])[];
+
+/** Adds a side with all sites and nodes that `sides` leave out, if there are any. Other clients stay on no side. */
+export function withTheRest(sides: Sides, { nodeSites, sites }: Places): Sides {
+  const named = sides.flat();
+  const wholeSites = sites.filter((site) => !named.some((name) => name === site || nodeSites.get(name) === site));
+  const isCovered = (name: string | null): boolean => [...named, ...wholeSites].some((one) => one === name);
+  const nodes = [...nodeSites].filter(([id, site]) => !isCovered(id) && !isCovered(site)).map(([id]) => id);
+  const rest = [...wholeSites, ...nodes];
+  return rest.length > 0 ? [...sides, rest] : sides;
+}
+
+/** Returns a name that is listed twice, or a node whose site is on another side, if there is one. */
+export function onTwoSides(sides: Sides, nodeSites: Places["nodeSites"]): string | undefined {
+  const all = sides.flat();
+  const isApartFromItsSite = (name: string): boolean =>
+    sides.some((side) => !side.includes(name) && side.some((other) => other === nodeSites.get(name)));
+  return all.find((name, at) => all.indexOf(name) !== at || isApartFromItsSite(name));
 }
 
 /** Turns a partition that names sites or clients into one of the nodes that it separates. */

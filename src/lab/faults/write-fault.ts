@@ -6,6 +6,8 @@ import type { DiskFault, Fault, FaultLink, Filter, LinkCondition } from "./fault
 
 const lasting = (forMs: number | null): string => (forMs === null ? "" : ` for ${forMs}ms`);
 const list = (nodes: readonly string[]): string => nodes.join(" ");
+/** The name of a client may be any text. */
+const quoted = (name: string): string => (/^[A-Za-z_][\w-]*$/.test(name) ? name : JSON.stringify(name));
 const end = (node: string | null): string => node ?? "all";
 const percent = (part: number): string => `${Number((part * 100).toFixed(6))}%`;
 
@@ -59,7 +61,7 @@ export function faultText(fault: Fault<string>): string {
     case "cut":
       return `cut ${linksText(fault.links)}`;
     case "partition":
-      return `partition ${fault.sides.map(list).join(" | ")}`;
+      return `partition ${fault.sides.map((side) => list(side.map(quoted))).join(" | ")}`;
     case "heal":
     case "release":
       return fault.type;

@@ -1,6 +1,7 @@
 /** Remembers the names that `let` has given, and resolves the names in a line against a view of the cluster. */
 import type { Fault } from "../faults/fault.ts";
-import type { ClusterView, ScenarioRequest } from "./backend.ts";
+import { onTwoSides, type Places } from "../faults/sites.ts";
+import { type ClusterView, type ScenarioRequest, UnsupportedAction } from "./backend.ts";
 import { highestTerm, leaderOf, UnresolvedName } from "./conditions.ts";
 import type { NodeName, TermName } from "./language/syntax.ts";
 import { type NodeRoster, oneIn, resolvedFault, severalIn } from "./resolve.ts";
@@ -42,8 +43,8 @@ export class ScenarioNames {
     return { ...operation, node: this.node(operation.node, view) };
   }
 
-  /** Replaces the node names in the fault with ids. */
-  inFault(named: Fault<NodeName>, view: ClusterView): Fault<string> {
+  /** Replaces the node names in the fault with ids. @throws UnsupportedAction if a name is on two sides */
+  inFault(named: Fault<NodeName>, view: ClusterView, places: Places): Fault<string> {
     // A node that has not been added yet can be partitioned off, but no other fault applies to it.
     const roster = rosterOf(named.type === "partition" ? view : withoutReserve(view));
     const idsOf = (name: NodeName): readonly string[] => {
@@ -51,7 +52,10 @@ export class ScenarioNames {
       if (name === "followers" && ids.length === 0) this.#onUnchecked({ type: "noFollowers" });
       return ids;
     };
-    return resolvedFault(named, (name) => this.node(name, view), idsOf);
+    const fault = resolvedFault(named, (name) => this.node(name, view), idsOf, places);
+    const twice = fault.type === "partition" && fault.holds ? onTwoSides(fault.sides, places.nodeSites) : undefined;
+    if (twice !== undefined) throw new UnsupportedAction(`${twice} is on two sides of the partition`);
+    return fault;
   }
 
   term(name: TermName): number {

@@ -9,6 +9,7 @@
 
 import type { OnLongSearch } from "../checkers/linearizability.ts";
 import type { Fault } from "../faults/fault.ts";
+import { grownNodeSitesOf, type Places, siteNamesOf } from "../faults/sites.ts";
 import { WriteAudit } from "./audit.ts";
 import type { Backend, ClusterView, Finding } from "./backend.ts";
 import { LineChecks } from "./clients/line-checks.ts";
@@ -40,7 +41,7 @@ export async function play(scenario: Scenario, backend: Backend, handlers: PlayH
   if (unfit !== null) return failedWith({ line: unfit.line, text: unfit.text, atMs: 0, type: "onlySimulated" });
   await backend.begin(scenario.cluster, scenario.nodes);
   const clients = new NamedClients(backend);
-  const player = new Play(backend, clients, handlers);
+  const player = new Play(scenario, backend, clients, handlers);
   const ofLines = await player.run(scenario.statements).catch(async (error: unknown) => {
     await clients.end();
     throw error;
@@ -68,6 +69,7 @@ class Play {
   readonly #backend: Backend;
   readonly #clients: NamedClients;
   readonly #handlers: PlayHandlers;
+  readonly #sites: Omit<Places, "clients">;
   readonly #names: ScenarioNames;
   readonly #expectations: Expectations;
   readonly #operations: ScenarioOperations;
@@ -76,7 +78,9 @@ class Play {
   /** What the current line has left unchecked. */
   #unchecked: Unchecked[] = [];
 
-  constructor(backend: Backend, clients: NamedClients, handlers: PlayHandlers) {
+  constructor({ cluster, nodes }: Scenario, backend: Backend, clients: NamedClients, handlers: PlayHandlers) {
+    const layout = cluster.layout ?? null;
+    this.#sites = { sites: siteNamesOf(layout), nodeSites: grownNodeSitesOf(layout, nodes) };
     this.#clients = clients;
     this.#backend = backend;
     this.#handlers = handlers;
@@ -158,7 +162,7 @@ class Play {
 
   async #fault(named: Fault<NodeName>, forMs?: number): Promise<void> {
     const backend = this.#backend;
-    const fault = this.#names.inFault(named, backend.currentView());
+    const fault = this.#names.inFault(named, backend.currentView(), { ...this.#sites, clients: this.#clients.names });
     await backend.fault(fault, forMs);
     if (fault.type === "restart") await backend.until((now) => areBack(now, fault.nodes), RESTART_MS);
   }

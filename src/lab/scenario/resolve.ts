@@ -1,6 +1,7 @@
 /** Replaces the node names in a fault with ids. Names are resolved at the moment when the fault is due. */
 
 import type { Fault, FaultLink } from "../faults/fault.ts";
+import { meansNodes, NO_PLACES, type Places, withTheRest } from "../faults/sites.ts";
 import type { NodeName } from "./language/syntax.ts";
 
 type IdOf = (name: NodeName) => string;
@@ -28,8 +29,24 @@ export function severalIn(roster: NodeRoster, name: NodeName): readonly string[]
 const followersIn = ({ leader, ids, isRunning }: NodeRoster): readonly string[] =>
   ids.filter((id) => id !== leader && isRunning(id));
 
-export function resolvedFault(fault: Fault<NodeName>, idOf: IdOf, idsOf: IdsOf): Fault<string> {
+/** To isolate a site or a client is to partition it from all other sites and nodes. */
+export function resolvedFault(
+  fault: Fault<NodeName>,
+  idOf: IdOf,
+  idsOf: IdsOf,
+  places: Places = NO_PLACES,
+): Fault<string> {
   const all = (names: readonly NodeName[]): string[] => [...new Set(names.flatMap(idsOf))];
+  const isSiteOrClient = (name: string): boolean =>
+    !meansNodes(name) && (places.sites.includes(name) || places.clients.includes(name));
+  if (fault.type === "isolate" && fault.nodes.some(isSiteOrClient)) {
+    const alone = all(fault.nodes).map((name) => [name]);
+    return { type: "partition", sides: withTheRest(alone, places), holds: true };
+  }
+  if (fault.type === "partition" && fault.sides.flat().some(isSiteOrClient)) {
+    const sides = fault.sides.map(all);
+    return { type: "partition", sides: sides.length > 1 ? sides : withTheRest(sides, places), holds: true };
+  }
   if ("nodes" in fault) return { ...fault, nodes: all(fault.nodes) };
   if ("node" in fault) return { ...fault, node: idOf(fault.node) };
   if ("links" in fault) return { ...fault, links: fault.links.map((link) => resolvedEnds(link, idOf)) };

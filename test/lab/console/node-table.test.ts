@@ -31,6 +31,13 @@ const drawn = (language: "en" | "zh", size: { columns: number; rows: number }, r
     .join("\n");
 
 describe("the node table", () => {
+  test("names each node's site in a column of its own", () => {
+    const rows = ROWS.slice(0, 2).map((row, at) => ({ ...row, site: ["eu", "asia"][at] }));
+    expect(drawn("en", { columns: 80, rows: 24 }, rows)).toMatch(
+      /^NODE SITE ROLE .*\nn1 {3}eu {3}follower .*\nn2 {3}asia leader /m,
+    );
+  });
+
   test("shows each node's role, term, leader, heartbeats, last contact and log position", () =>
     expect(`\n${drawn("en", { columns: 80, rows: 24 })}\n`).toMatchInlineSnapshot(`
       "

@@ -4,6 +4,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { Feed } from "../../../src/lab/dashboard/feed.ts";
 import { LabObserver } from "../../../src/lab/dashboard/lab-observer.ts";
 import { LabSession } from "../../../src/lab/dashboard/lab-session.ts";
+import { NO_PLACES } from "../../../src/lab/faults/sites.ts";
 import { noMeasurements } from "../../../src/lib/operations/diagnostics/trace/sampling.ts";
 import { DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
 import { Running } from "../../e2e/run-cluster.ts";
@@ -46,6 +47,24 @@ test("a first visitor can replay the first election, and `graft dashboard` shows
   await cluster.finished();
 });
 
+test("the page learns the site of each node, also of a new one, and the links that an isolated site cuts", async () => {
+  const cluster = new Running(["--sites", "eu=1,us=2", "--json", "--dashboard", "0", ...STEADY_FLAGS]);
+  onTestFinished(() => void cluster.child.kill("SIGINT"));
+  await cluster.line(({ type }) => type === "leaderChange");
+  const page = await followDashboard(String((await cluster.line(({ type }) => type === "dashboard")).url));
+  await expect.poll(() => page.model.about?.sites).toEqual({ n1: "eu", n2: "us", n3: "us" });
+  await page.post("command", "add");
+  await expect.poll(() => page.model.about?.sites?.n4).toBe("eu");
+  await page.post("command", "isolate eu force");
+  const { statement, active } = await cluster.line(({ type }) => type === "faultBegan");
+  expect({ statement, active }).toMatchObject({ statement: "partition eu | us", active: { fault: { holds: true } } });
+  await expect
+    .poll(() => [...page.model.faults.values()][0]?.links)
+    .toContainEqual({ from: "n4", to: "n2", isCut: true });
+  cluster.child.kill("SIGINT");
+  await cluster.finished();
+});
+
 /** Returns a fake cluster that records the calls that it receives, and fake timers that the test fires. */
 function fakes() {
   const calls: string[] = [];
@@ -63,6 +82,7 @@ function fakes() {
     name: "c",
     nodeIds: ["n1"],
     leader: "n1",
+    places: NO_PLACES,
     node: () => node,
     access: async () => ({ timing: DEFAULT_TIMING }),
     heal: async () => calls.push("heal"),

@@ -3,18 +3,13 @@ import { invalidOption } from "../../../lib/errors.ts";
 import { unknownNode } from "../../../lib/node/worker/node-handle.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { Fault } from "../../faults/fault.ts";
-import { isNodeId } from "../../faults/sites.ts";
+import { isNodeId, onTwoSides, type Places } from "../../faults/sites.ts";
 
 type PartitionFault = Extract<Fault<NodeId>, { type: "partition" }>;
 
 const NAMES_SHOWN_MAX = 150;
 
-/** What a partition can name. */
-export interface PartitionNames {
-  /** All nodes, each with its site if the cluster has sites. */
-  readonly nodeSites: ReadonlyMap<NodeId, string | null>;
-  readonly sites: readonly string[];
-  readonly clients: readonly string[];
+export interface PartitionNames extends Places {
   /** Only the embedded broker can hold a client's messages for some receivers and not for others. */
   readonly isEmbedded: boolean;
 }
@@ -34,7 +29,10 @@ function meaningOf(name: string, names: PartitionNames, force: boolean): "node" 
   const { nodeSites, sites, clients, isEmbedded } = names;
   const meaning = nodeSites.has(name) ? "node" : sites.includes(name) ? "site" : null;
   if (clients.includes(name)) {
-    if (meaning !== null) throw invalidOption("sides", name, `a name with one meaning, not a ${meaning} and a client`);
+    if (meaning !== null)
+      throw invalidOption("sides", name, `a name with one meaning, not a ${meaning} and a client`, {
+        reason: "twoMeanings",
+      });
     if (!isEmbedded) throw invalidOption("sides", name, "only nodes on a real nats-server, and this is a client");
     return "client";
   }
@@ -45,10 +43,7 @@ function meaningOf(name: string, names: PartitionNames, force: boolean): "node" 
 
 /** Checks that there are at least two non-empty sides and that no node is on two of them. */
 function checkSides(sides: PartitionFault["sides"], { nodeSites }: PartitionNames): void {
-  const all = sides.flat();
-  const isApartFromItsSite = (name: string): boolean =>
-    sides.some((side) => !side.includes(name) && side.some((other) => other === nodeSites.get(name)));
-  const twice = all.find((name, at) => all.indexOf(name) !== at || isApartFromItsSite(name));
+  const twice = onTwoSides(sides, nodeSites);
   if (twice !== undefined) throw invalidOption("sides", twice, "each node on one side");
   if (sides.length < 2 || sides.some((side) => side.length === 0))
     throw invalidOption("sides", sides.length, "two or more, of one node or more each");

@@ -103,8 +103,7 @@ export class FaultInjector {
   }
 
   get #partitionNames(): PartitionNames {
-    const { nodeSites, siteNames: sites, clients } = this.#cluster;
-    return { nodeSites, sites, clients: clients.names, isEmbedded: clients.isEmbedded };
+    return { ...this.#cluster.places, isEmbedded: this.#cluster.clients.isEmbedded };
   }
 
   /**

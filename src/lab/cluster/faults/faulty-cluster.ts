@@ -9,6 +9,7 @@ import { within } from "../../../lib/platform/deadline.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { ActiveFault } from "../../faults/active-fault.ts";
 import type { NodeFaults } from "../../faults/node-faults.ts";
+import type { Places } from "../../faults/sites.ts";
 import { faultText } from "../../faults/write-fault.ts";
 import type { DataFolder } from "../data-folder.ts";
 import type { ClusterEvent } from "../events.ts";
@@ -38,7 +39,6 @@ export interface FaultyNode {
 
 /** The application's clients, as the target of faults. */
 export interface FaultyClients {
-  readonly names: readonly string[];
   /** Whether the cluster runs on the embedded broker. */
   readonly isEmbedded: boolean;
   /** Pauses the clients of this name that are open now, until `setFaults` no longer includes `fault`. */
@@ -57,9 +57,7 @@ export interface FaultyBroker {
 
 export interface FaultyCluster extends FaultListener {
   readonly nodeIds: readonly NodeId[];
-  /** All nodes, each with its site if the cluster has sites. */
-  readonly nodeSites: ReadonlyMap<NodeId, string | null>;
-  readonly siteNames: readonly string[];
+  readonly places: Places;
   /** Whether the nodes sign their frames, so that corruption is detected. */
   readonly isSigned: boolean;
   /** Whether the cluster started its own broker. Only such a broker can be given faults. */
@@ -89,7 +87,7 @@ export const faultyNodeOrNull = (
 ): FaultyNode | null => (cluster.nodeIds.includes(id) ? cluster.faultyNode(id) : null);
 
 /** The subset of a cluster that faults need. */
-interface Nodes extends Pick<FaultyCluster, "nodeIds" | "nodeSites" | "siteNames"> {
+interface Nodes extends Pick<FaultyCluster, "nodeIds" | "places"> {
   readonly leader: NodeId | null;
   node(id: NodeId): FaultyNode & Pick<NodeHandle, "report">;
   replace(id: NodeId): Promise<void>;
@@ -110,10 +108,9 @@ export const faultyCluster = (
   get nodeIds() {
     return cluster.nodeIds;
   },
-  get nodeSites() {
-    return cluster.nodeSites;
+  get places() {
+    return cluster.places;
   },
-  siteNames: cluster.siteNames,
   isSigned: clusterKeyFile !== undefined,
   hasBroker: nats.length === 0,
   faultyNode: (id) => cluster.node(id),

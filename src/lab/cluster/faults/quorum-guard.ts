@@ -9,7 +9,7 @@ import { type FaultyCluster, faultyNodeOrNull } from "./faulty-cluster.ts";
 import type { LogCopies } from "./log-copies.ts";
 import { type QuorumShortage, shortageOf } from "./quorum.ts";
 
-type Nodes = Pick<FaultyCluster, "nodeIds" | "nodeSites" | "faultyNode" | "hasCaughtUp">;
+type Nodes = Pick<FaultyCluster, "nodeIds" | "places" | "faultyNode" | "hasCaughtUp">;
 
 export class QuorumGuard {
   readonly #cluster: Nodes;
@@ -71,7 +71,8 @@ export class QuorumGuard {
    * shortage is allowed.
    */
   #shortageAfter(over: readonly ActiveFault[], fault: Fault<NodeId>): QuorumShortage | null {
-    const { nodeIds: nodes, nodeSites } = this.#cluster;
+    const { nodeIds: nodes } = this.#cluster;
+    const { nodeSites } = this.#cluster.places;
     const back = over.flatMap((active) => (mayTakeDown(active.fault) ? nodesOf(active.fault) : []));
     const runs = (id: NodeId): boolean => back.includes(id) || this.#cluster.faultyNode(id).running;
     const running = nodes.filter((id) => runs(id) && this.#copies.isWhole(id));

@@ -20,14 +20,20 @@ export function eventLine(
   return [momentSpan(atMs), span(sentence(language, event), styleOf(event))];
 }
 
-/** Says how a program reaches the cluster that has started. */
-export function connectLine(
+/** Says how a program reaches the cluster that has started, and each of its sites. */
+export function connectLines(
   translate: Translate,
-  { name, nats }: Extract<ClusterEvent, { type: "clusterStarted" }>,
+  { name, nats, sites = {} }: Extract<ClusterEvent, { type: "clusterStarted" }>,
   atMs: number,
-): Span[] {
-  const servers = JSON.stringify(nats.includes(",") ? nats.split(",") : nats);
-  return noteLine(translate("line.connect", { call: `connect({ cluster: "${name}", servers: ${servers} })` }), atMs);
+): Span[][] {
+  const callAt = (address: string): string => {
+    const servers = JSON.stringify(address.includes(",") ? address.split(",") : address);
+    return `connect({ cluster: "${name}", servers: ${servers} })`;
+  };
+  return [
+    translate("line.connect", { call: callAt(nats) }),
+    ...Object.entries(sites).map(([site, address]) => translate("line.connectInSite", { site, call: callAt(address) })),
+  ].map((text) => noteLine(text, atMs));
 }
 
 function sentence(language: Language, event: Exclude<ClusterEvent, { type: "clusterStopped" }>): string {
@@ -40,6 +46,7 @@ function sentence(language: Language, event: Exclude<ClusterEvent, { type: "clus
         nats: event.nats,
       });
     case "nodeStarted":
+      if (event.site !== undefined) return translate("line.nodeStartedInSite", { node: event.node, site: event.site });
       return translate("line.nodeStarted", { node: event.node });
     case "stateChange":
       return stateChangeSentence(translate, event);

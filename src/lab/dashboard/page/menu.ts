@@ -3,6 +3,7 @@
 import { formatSpan } from "../../../i18n/format.ts";
 import type { PlainPageKey } from "../../../i18n/page-messages.ts";
 import type { NodeAt } from "../history.ts";
+import type { About } from "../protocol.ts";
 import type { Context } from "./context.ts";
 import { button, html, rebuild, setText } from "./dom.ts";
 import type { Moment } from "./model.ts";
@@ -32,11 +33,15 @@ const linkItems = (link: string): Item[] => [
   ["action.heal", "heal"],
 ];
 
-function factsOf(node: NodeAt, atMs: number, isAttached: boolean): [PlainPageKey, string | number][] {
+type Fact = readonly [label: PlainPageKey, value: string | number];
+
+function factsOf(node: NodeAt, atMs: number, about: About | null): Fact[] {
+  const site = about?.sites?.[node.id];
   const { view } = node;
   const leftMs = timeLeftMs(node, atMs);
   return [
-    ["node.role", roleName(node, isAttached)],
+    ...(site ? [["node.site", site] as const] : []),
+    ["node.role", roleName(node, about?.isAttached === true)],
     ["node.term", view?.term ?? "–"],
     ["node.vote", view?.votedFor ?? "–"],
     [view?.role === "leader" ? "node.lease" : "node.timer", leftMs === null ? "–" : formatSpan(leftMs)],
@@ -62,7 +67,7 @@ export function menuView({ model, player, command }: Context) {
     const [one = "", other] = ids;
     const node = other === undefined ? nodes.find(({ id }) => id === one) : undefined;
     setText(title, other === undefined ? one : t("ring.link", { one, other }));
-    const rows = node === undefined ? [] : factsOf(node, atMs, model.about?.isAttached === true);
+    const rows = node === undefined ? [] : factsOf(node, atMs, model.about);
     rebuild(facts, rows, () => rows.flatMap(([key, value]) => [html("dt", {}, t(key)), html("dd", {}, String(value))]));
     // A command acts on the present, whichever moment is shown.
     const present = model.history.nodesAt(model.latestMs).find(({ id }) => id === one);

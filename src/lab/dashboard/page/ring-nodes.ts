@@ -1,6 +1,6 @@
 /** Draws the nodes of the ring: role, term, vote and faults. */
 import type { NodeAt } from "../history.ts";
-import type { FaultMark } from "../protocol.ts";
+import type { About, FaultMark } from "../protocol.ts";
 import { type Child, KeyedChildren, rebuild, set, setText, svg, termClass } from "./dom.ts";
 import { ARC_RADIUS, type Box, type Layout, NODE_RADIUS, placedBox, translate } from "./geometry.ts";
 import type { Moment } from "./model.ts";
@@ -10,6 +10,7 @@ import { t } from "./text.ts";
 /** An id of this many characters fits the disc at the normal font size. */
 const ID_LENGTH_FITTING = 5;
 const ID_LENGTH_MAX = 11;
+const SITE_LENGTH_MAX = 12;
 /** An id of this many characters fits the disc in the larger font of a small ring. */
 const ID_LENGTH_SHORT = 3;
 /** The distance between a node's role and its detail. */
@@ -24,6 +25,12 @@ export function roleName({ isDown, isStarting, isRemoved, view }: NodeAt, isAtta
   if (isStarting) return t("role.starting");
   if (isDown || view === null) return t(isAttached ? "role.silent" : "role.stopped");
   return t(view.role === "follower" && !view.isVoter ? "role.learner" : `role.${view.role}`);
+}
+
+/** The node's menu has the whole name of a long site. */
+function withSite(role: string, site: string | null): string {
+  if (site === null) return role;
+  return `${site.length > SITE_LENGTH_MAX ? `${site.slice(0, SITE_LENGTH_MAX - 1)}…` : site} · ${role}`;
 }
 
 export function stateClass({ isDown, isStarting, isRemoved, view }: NodeAt): string {
@@ -92,6 +99,8 @@ interface NodeOptions {
   /** The node that the current message or event concerns. */
   readonly active: string | null;
   readonly isAttached: boolean;
+  /** The site of each node, if the cluster has sites. */
+  readonly sites?: About["sites"];
 }
 
 export function ringNodes() {
@@ -100,7 +109,7 @@ export function ringNodes() {
   let measurers: (() => Box)[] = [];
   let boxes: readonly Box[] | null = null;
 
-  function show(moment: Moment, layout: Layout, { active, isAttached }: NodeOptions): void {
+  function show(moment: Moment, layout: Layout, { active, isAttached, sites }: NodeOptions): void {
     const { places, scale, textScale, unitPx } = layout;
     const line = LINE * textScale;
     measurers = [];
@@ -110,7 +119,7 @@ export function ringNodes() {
       (drawn, node) => {
         const { id, view } = node;
         const place = places.get(id) ?? { x: 0, y: 0 };
-        const role = roleName(node, isAttached);
+        const role = withSite(roleName(node, isAttached), sites?.[id] ?? null);
         const fault = faultName(node, moment.faults);
         const detail = fault ?? detailOf(node, moment);
         const isCompact = unitPx * scale < COMPACT_BELOW_PX && (view?.term ?? 0) <= COMPACT_TERM_MAX;

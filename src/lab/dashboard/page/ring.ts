@@ -85,7 +85,8 @@ export function ringView(context: Context): View & { animate(moment: Moment, isS
       const takesCommands = model.about?.takesCommands === true;
       const isRecorded = isLive || model.isRecordedAt(atMs);
       links.show(moment, layout, takesCommands);
-      nodes.show(moment, layout, { active: player.step?.node ?? null, isAttached: model.about?.isAttached === true });
+      const { isAttached = false, sites } = model.about ?? {};
+      nodes.show(moment, layout, { active: player.step?.node ?? null, isAttached, sites });
       menu.show(moment);
       set(stage, { class: isRecorded ? null : "unknown" });
       // Steps of two nodes can be microseconds apart, which the tooltip shows.

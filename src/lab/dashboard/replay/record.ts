@@ -73,7 +73,8 @@ export async function recordReplay(
   const { failure } = verdict;
   const steps = divider.finish(failure === null);
   // A message that has left just before the end may be lost or on its way, so it is left out.
-  const roundTripMs = 2 * latencyOf(scenario.cluster.network).hopMs[1];
+  const { network, layout } = scenario.cluster;
+  const roundTripMs = 2 * latencyOf(network).hopMs[1] + Math.max(0, ...Object.values(layout?.rttMs ?? {}));
   const unknownFromMs = (steps.at(-1)?.untilMs ?? 0) - roundTripMs;
   const hasKnownFate = ({ sentMs, heldMs, arrivedMs }: Transit): boolean =>
     arrivedMs !== undefined || heldMs !== undefined || sentMs < unknownFromMs;

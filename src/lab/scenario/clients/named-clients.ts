@@ -51,6 +51,10 @@ export class NamedClients implements CheckedHistory {
     this.#backend = backend;
   }
 
+  get names(): readonly string[] {
+    return [...this.#clients.keys()];
+  }
+
   get views(): ClientView[] {
     return [...this.#clients.values()].map(({ view }) => view);
   }
@@ -80,8 +84,8 @@ export class NamedClients implements CheckedHistory {
     return [...this.#bugs, ...(this.#recorder?.finish() ?? [])];
   }
 
-  async start({ client: name, ttlMs, releaseOnDisconnect }: ClientStart): Promise<void> {
-    const recorded = await this.#connect({ name, releaseOnDisconnect, ...(ttlMs === null ? {} : { ttlMs }) });
+  async start({ client: name, ttlMs, releaseOnDisconnect, site }: ClientStart): Promise<void> {
+    const recorded = await this.#connect({ name, releaseOnDisconnect, ...(ttlMs === null ? {} : { ttlMs }) }, site);
     this.#clients.set(name, new NamedClient(recorded, this.#onBug));
   }
 
@@ -165,10 +169,10 @@ export class NamedClients implements CheckedHistory {
     };
   }
 
-  async #connect(options: Omit<RecordedClientOptions, "callTimeoutMs">): Promise<RecordedClient> {
+  async #connect(options: Omit<RecordedClientOptions, "callTimeoutMs">, site?: string): Promise<RecordedClient> {
     const { clientHost, nowMs } = this.#backend;
     this.#recorder ??= new Recorder(clientHost.clock, clientHost.clock.nowMs() - nowMs);
-    const process = await clientHost.start(options.name);
+    const process = await clientHost.start(options.name, site);
     return new RecordedClient(process, this.#recorder, { ...options, callTimeoutMs: NAMED_CALL_TIMEOUT_MS });
   }
 

@@ -11,6 +11,8 @@ export interface ClientStart {
   /** The TTL of the client's lease, or null for the default. */
   readonly ttlMs: number | null;
   readonly releaseOnDisconnect: boolean;
+  /** Absent if the client is near to all sites. */
+  readonly site?: string;
 }
 
 /** A claim is a lock or an election, identified by its name. */

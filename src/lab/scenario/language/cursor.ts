@@ -36,6 +36,12 @@ export type ExpectedKind =
   | "timeouts"
   | "heartbeat"
   | "lease"
+  | "client"
+  | "site"
+  | "siteName"
+  | "siteSizes"
+  | "roundTrip"
+  | "everyPair"
   | RangeName;
 
 /** Describes a syntax error in a scenario. */

@@ -5,6 +5,7 @@
 import { parseDurationRange } from "../../../lib/platform/duration.ts";
 import type { FaultLink, Filter } from "../../faults/fault.ts";
 import { MESSAGE_KINDS } from "../../faults/message-kinds.ts";
+import { meansNodes } from "../../faults/sites.ts";
 import type { TokenCursor } from "./cursor.ts";
 import type { RangeName } from "./limits.ts";
 import type { NodeName } from "./syntax.ts";
@@ -21,6 +22,7 @@ export class Names {
   /** The claims that each named client has requested. */
   readonly #clients = new Map<string, Set<string>>();
   readonly #claims = new Map<string, ClaimKind>();
+  readonly sites: string[] = [];
   /** The highest node number seen so far. */
   highest = 0;
   /** The highest number of a node that is in the cluster, or has been added to it. */
@@ -66,8 +68,16 @@ export class Names {
     return this.#clients.has(name);
   }
 
+  get clients(): readonly string[] {
+    return [...this.#clients.keys()];
+  }
+
+  isSiteOrClient(name: string): boolean {
+    return this.sites.includes(name) || this.isClient(name);
+  }
+
   isGiven(name: string): boolean {
-    return this.isNode(name) || this.isTerm(name) || this.isClient(name);
+    return this.isNode(name) || this.isTerm(name) || this.isSiteOrClient(name);
   }
 
   /** Returns false if `value` has been written to `key` before. */
@@ -95,17 +105,33 @@ export function takeNode(cursor: TokenCursor, names: Names): NodeName | null {
 export const needNode = (cursor: TokenCursor, names: Names): NodeName => takeNode(cursor, names) ?? cursor.fail();
 
 /** Parses one or more nodes, with or without commas. `all` and `followers` name several. */
-export function needNodes(cursor: TokenCursor, names: Names): NodeName[] {
-  const nodes = [takeNodeOrGroup(cursor, names) ?? cursor.fail()];
+export const needNodes = (cursor: TokenCursor, names: Names): NodeName[] =>
+  needList(cursor, () => takeNode(cursor, names));
+
+/** Like `needNodes`, but also takes sites and clients. */
+export const needPlaces = (cursor: TokenCursor, names: Names): string[] =>
+  needList(cursor, () => takeNode(cursor, names) ?? takeSiteOrClient(cursor, names));
+
+function needList(cursor: TokenCursor, takeOne: () => string | null): string[] {
+  const takeOneOrGroup = (): string | null => cursor.takeOneOf(["all", "followers"]) ?? takeOne();
+  const list = [takeOneOrGroup() ?? cursor.fail()];
   for (;;) {
-    const more = cursor.take(",") ? needNode(cursor, names) : takeNodeOrGroup(cursor, names);
-    if (more === null) return nodes;
-    nodes.push(more);
+    const more = cursor.take(",") ? (takeOne() ?? cursor.fail()) : takeOneOrGroup();
+    if (more === null) return list;
+    list.push(more);
   }
 }
 
-const takeNodeOrGroup = (cursor: TokenCursor, names: Names): NodeName | null =>
-  cursor.takeOneOf(["all", "followers"]) ?? takeNode(cursor, names);
+/** A name needs quotes if it is not one word, or if it is `for` or `force`, which end a fault. */
+function takeSiteOrClient(cursor: TokenCursor, names: Names): string | null {
+  const { type, text } = cursor.next;
+  const isName = type === "text" || (type === "word" && text !== "for" && text !== "force");
+  if (isName && names.isSiteOrClient(text) && !meansNodes(text)) return cursor.needType("name", type).text;
+  if (names.sites.length > 0) cursor.expect("site");
+  return names.clients.length > 0 ? cursor.expect("client") : null;
+}
+
+export const needSite = (cursor: TokenCursor, names: Names): string => cursor.needOneOf(names.sites);
 
 export function needTime(cursor: TokenCursor, range: RangeName = "duration"): number {
   const time = cursor.needType("time", "time");

@@ -3,6 +3,7 @@
  * from stopping virtual time.
  */
 import { DURATION_MS_MAX } from "../../../lib/platform/timer-duration.ts";
+import { SITE_RTT_MS_MAX } from "../../faults/sites.ts";
 
 const MIB = 2 ** 20;
 const CENTURY_MS = 876_000 * 3_600_000;
@@ -14,6 +15,7 @@ export const RANGES = {
   seed: [0, 999_999_999],
   duration: [0, DURATION_MS_MAX],
   heartbeatInterval: [1, DURATION_MS_MAX],
+  rtt: [0, SITE_RTT_MS_MAX],
   clockJump: [-CENTURY_MS, CENTURY_MS],
   clockDrift: [-1, 9],
   clientCount: [0, 1000],

@@ -14,12 +14,21 @@ import {
   type ClientStart,
 } from "./client-syntax.ts";
 import type { TokenCursor } from "./cursor.ts";
-import { type ClaimKind, type Names, needNewValue, needNumber, needText, needTime, takeLifetime } from "./keywords.ts";
+import {
+  type ClaimKind,
+  type Names,
+  needNewValue,
+  needNumber,
+  needSite,
+  needText,
+  needTime,
+  takeLifetime,
+} from "./keywords.ts";
 
 /** A client with one of these names could not be told from a condition or a group of nodes. */
 const RESERVED = ["no", "one", "all", "term", "held", "followers", "nothing"];
 
-/** Parses what follows `client`: `alice, ttl 2s, release on disconnect`. `keywords` begin other statements. */
+/** Parses what follows `client`: `alice, ttl 2s, site eu, release on disconnect`. `keywords` begin other statements. */
 export function needClientStart(cursor: TokenCursor, names: Names, keywords: readonly string[]): ClientStart {
   const token = cursor.needType("name", "word");
   const client = token.text;
@@ -27,11 +36,13 @@ export function needClientStart(cursor: TokenCursor, names: Names, keywords: rea
   names.giveClient(client);
   let ttlMs: number | null = null;
   let releaseOnDisconnect = false;
+  let site: string | null = null;
   while (cursor.take(",")) {
     if (cursor.take("ttl")) ttlMs = needTime(cursor);
+    else if (names.sites.length > 0 && cursor.take("site")) site = needSite(cursor, names);
     else releaseOnDisconnect = cursor.takeAll("release", "on", "disconnect") || cursor.fail();
   }
-  return { type: "client", client, ttlMs, releaseOnDisconnect };
+  return { type: "client", client, ttlMs, releaseOnDisconnect, ...(site !== null && { site }) };
 }
 
 function takeClient(cursor: TokenCursor, names: Names): string | null {

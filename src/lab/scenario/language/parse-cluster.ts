@@ -7,6 +7,7 @@ import { DEFAULT_TIMING, timingProblem } from "../../../lib/raft/core/types.ts";
 import type { TokenCursor } from "./cursor.ts";
 import { type Names, needCount, needNode, needNumber, needTime, needTimes } from "./keywords.ts";
 import type { RangeName } from "./limits.ts";
+import { SiteOptions } from "./parse-sites.ts";
 import { NETWORKS, type ScenarioCluster } from "./syntax.ts";
 
 /**
@@ -36,13 +37,16 @@ const draftOf = (size: number): Draft => ({
 
 export function needClusterOptions(cursor: TokenCursor, names: Names): ScenarioCluster {
   const draft = draftOf(needNumber(cursor, "size"));
-  while (cursor.take(",")) needOption(cursor, names, draft);
+  const sites = new SiteOptions(cursor, names);
+  while (cursor.take(",")) needOption(cursor, names, draft, sites);
+  const layout = sites.layoutFor(draft.size);
+  if (layout !== null) draft.layout = layout;
   const { leaseGiven, ...options } = draft;
   const [minMs] = options.electionTimeoutMs;
   return leaseGiven ? options : { ...options, leaseMs: Math.floor(minMs * LEASE_SHARE) };
 }
 
-function needOption(cursor: TokenCursor, names: Names, draft: Draft): void {
+function needOption(cursor: TokenCursor, names: Names, draft: Draft, sites: SiteOptions): void {
   const { next } = cursor;
   if (cursor.takeAll("election", "timeout")) draft.electionTimeoutMs = needTimes(cursor);
   else if (cursor.take("heartbeat")) draft.heartbeatMs = needTime(cursor, "heartbeatInterval");
@@ -51,7 +55,7 @@ function needOption(cursor: TokenCursor, names: Names, draft: Draft): void {
   else if (cursor.take("seed")) draft.seed = needNumber(cursor, "seed");
   else if (cursor.takeAll("formed", "by", "themselves")) draft.isSelfFormed = true;
   else if (cursor.take("priority")) needPriority(cursor, names, draft);
-  else needSize(cursor, draft);
+  else if (!sites.take()) needSize(cursor, draft);
   const [electionTimeoutMinMs, electionTimeoutMaxMs] = draft.electionTimeoutMs;
   const { heartbeatMs } = draft;
   const problem = timingProblem({ ...DEFAULT_TIMING, electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs });

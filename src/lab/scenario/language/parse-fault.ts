@@ -11,6 +11,7 @@ import {
   needNode,
   needNodes,
   needNumber,
+  needPlaces,
   needText,
   needTime,
   needTimes,
@@ -24,10 +25,10 @@ const MESSAGES = ["block", "hold"] as const;
 const HELD = ["deliver", "drop", "duplicate"] as const;
 const FOR_A_WHILE = ["pause", "suspend", "clog", "disconnect"] as const;
 
-/** Parses `partition n1 n2 | n3 n4 | n5`. A single side, as in `partition n1 n2`, is separated from all other nodes. */
+/** Parses `partition n1 n2 | n3 n4 | n5` or `partition eu | us`. A single side is separated from all others. */
 function partition(cursor: TokenCursor, names: Names): Fault<NodeName> {
-  const sides = [needNodes(cursor, names)];
-  while (cursor.take("|")) sides.push(needNodes(cursor, names));
+  const sides = [needPlaces(cursor, names)];
+  while (cursor.take("|")) sides.push(needPlaces(cursor, names));
   return { type: "partition", sides };
 }
 
@@ -82,7 +83,7 @@ function copy(cursor: TokenCursor, names: Names): Fault<NodeName> {
 }
 
 function needProcessName(cursor: TokenCursor, names: Names): string {
-  if (names.isClient(cursor.next.text)) cursor.fail("name");
+  if (names.isSiteOrClient(cursor.next.text)) cursor.fail("name");
   const name = needText(cursor, "name");
   names.give(name, "node");
   return name;
@@ -153,7 +154,7 @@ const FAULTS: Readonly<Record<string, Rule>> = {
   rival,
   cut: (cursor, names) => ({ type: "cut", links: needLinks(cursor, names) }),
   partition,
-  isolate: (cursor, names) => ({ type: "isolate", nodes: needNodes(cursor, names) }),
+  isolate: (cursor, names) => ({ type: "isolate", nodes: needPlaces(cursor, names) }),
   heal: () => ({ type: "heal" }),
   link,
   release: () => ({ type: "release" }),

@@ -127,7 +127,8 @@ function expect(cursor: TokenCursor, names: Names): Action {
 function give(cursor: TokenCursor, names: Names): Action {
   const given = cursor.next;
   const name = cursor.needType("name", "word").text;
-  const isTaken = names.isNode(name) || names.isClient(name) || ["term", "all", "followers", "nothing"].includes(name);
+  const isTaken =
+    names.isNode(name) || names.isSiteOrClient(name) || ["term", "all", "followers", "nothing"].includes(name);
   if (isTaken) cursor.fail("name", given);
   cursor.need("be");
   if (cursor.take("term")) {

@@ -5,6 +5,7 @@
  * live backend can refuse the scenario before it starts.
  */
 import type { Fault, Filter } from "../../faults/fault.ts";
+import type { SiteLayout } from "../../faults/sites.ts";
 import type { ClientCondition, ClientFaultStep, ClientOperation, ClientStart } from "./client-syntax.ts";
 
 /** `n2`, `leader`, `follower`, `followers`, `all`, or a name defined by `let`. */
@@ -44,6 +45,8 @@ export interface Scenario {
 
 export interface ScenarioCluster {
   readonly size: number;
+  /** Absent if the cluster has no sites. */
+  readonly layout?: SiteLayout;
   /** If true, the nodes start together and run the formation protocol. Otherwise the cluster starts out formed. */
   readonly isSelfFormed: boolean;
   readonly electionTimeoutMs: readonly [min: number, max: number];

@@ -19,7 +19,14 @@ import { type CheckedOptions, checkOptions } from "../../cluster/options.ts";
 import type { Fault } from "../../faults/fault.ts";
 import { Rng } from "../../rng.ts";
 import type { ClientHost } from "../../workload/clients/process.ts";
-import type { Backend, ClusterView, Finding, ScenarioAnswer, ScenarioRequest } from "../backend.ts";
+import {
+  type Backend,
+  type ClusterView,
+  type Finding,
+  type ScenarioAnswer,
+  type ScenarioRequest,
+  UnsupportedAction,
+} from "../backend.ts";
 import type { Scenario, ScenarioCluster } from "../language/syntax.ts";
 import { type PlayHandlers, play } from "../play.ts";
 import type { ScenarioResult } from "../result.ts";
@@ -103,10 +110,11 @@ class LiveBackend implements Backend {
     const rng = new Rng(`story ${this.#options.seed}`);
     const own = { ...nats, cluster: cluster.name };
     const history = this.#history;
-    const sentinel = { ...own, name: "scenario-sentinel", protocol: "raft" } as const;
+    const sentinel = { ...own, name: "scenario/sentinel", protocol: "raft" } as const;
     this.#watch = await watchCluster(sentinel, ({ law, what }) => this.#find(law, what));
     const clients = await LiveClients.connect({
       servers: nats.servers,
+      serversIn: async (site) => (await cluster.site(site).access()).nats.servers,
       security: checked.security,
       cluster: cluster.name,
       history,
@@ -148,6 +156,9 @@ class LiveBackend implements Backend {
   }
 
   async fault(fault: Fault<string>, forMs?: number): Promise<void> {
+    const { nats, broker } = this.#options;
+    if (fault.type === "partition" && fault.holds && (nats !== null || broker !== "embedded"))
+      throw new UnsupportedAction("a partition that names a client needs the embedded broker");
     await this.#playing.faults.perform(fault, forMs);
     await this.refresh();
   }
@@ -215,6 +226,7 @@ class LiveBackend implements Backend {
     const { nats, broker } = this.#options;
     const checked = checkOptions({
       size,
+      ...options.layout,
       leaseMs,
       // The name is unique because several scenarios may share one server, concurrently or in sequence.
       name: `scenario-${randomBytes(6).toString("hex")}`,

@@ -20,6 +20,7 @@ import { LiveClientProcess } from "./client-process.ts";
 
 export interface LiveClientsOptions {
   readonly servers: readonly string[];
+  readonly serversIn: (site: string) => Promise<readonly string[]>;
   readonly security: NatsSecurity;
   readonly cluster: string;
   readonly history: KvHistory;
@@ -54,7 +55,8 @@ export class LiveClients {
   /** @throws GraftError NATS_UNREACHABLE, NATS_REFUSED */
   static async connect(options: LiveClientsOptions): Promise<LiveClients> {
     const { servers, security, cluster } = options;
-    const own = { ...security, servers, cluster, name: "scenario" };
+    // No named client can have this name, so no partition hits these connections.
+    const own = { ...security, servers, cluster, name: "scenario/requests" };
     const scenarioConnection = await connectKv({ ...own, callTimeoutMs: CALL_TIMEOUT_MS });
     return new LiveClients(
       options,
@@ -72,9 +74,9 @@ export class LiveClients {
 
   readonly host: ClientHost = {
     clock: realClock,
-    start: async (name) => {
-      const { servers, security, cluster } = this.#options;
-      const nats = { ...security, servers, name: "scenario" };
+    start: async (name, site) => {
+      const { servers, serversIn, security, cluster } = this.#options;
+      const nats = { ...security, servers: site === undefined ? servers : await serversIn(site), name };
       // Lease ids are drawn from `random`, so it does not depend on the seed.
       return LiveClientProcess.start({ cluster, nats, random: secureRandom }).catch((error: unknown) => {
         throw isGraftError(error) ? new UnsupportedAction(`${name} cannot connect: ${error.message}`) : error;

@@ -1,27 +1,29 @@
 /** Where the hosts of a simulation stand, and the partitions that hold their messages. `routes.ts` has the rules. */
-import { type Partition, type Place, Routes } from "../../faults/routes.ts";
-import { nodeSitesOf, type SiteLayout, siteNamesOf } from "../../faults/sites.ts";
+import { type HostPlace, type Partition, Routes } from "../../faults/routes.ts";
+import { grownNodeSitesOf, type SiteLayout, siteNamesOf } from "../../faults/sites.ts";
 import type { FaultTimers } from "../../faults/timers.ts";
 
 export class SimulatedSites {
   readonly routes: Routes;
   names: readonly string[] = [];
-  readonly #siteOf = new Map<string, string>();
+  readonly #siteOf = new Map<string, string | null>();
   readonly #partitions = new Set<Partition>();
 
   constructor(timers: FaultTimers) {
     this.routes = new Routes(timers);
   }
 
-  /** Creates the sites and places the first nodes. Call this once, before any partition. */
-  set(layout: SiteLayout): void {
+  /**
+   * Creates the sites and places their nodes, and further ones up to number `nodes`. Call this before any partition.
+   */
+  set(layout: SiteLayout, nodes = 0): void {
     this.names = siteNamesOf(layout);
     this.routes.setSites(layout);
-    for (const [id, site] of nodeSitesOf(layout)) this.place(id, site);
+    for (const [id, site] of grownNodeSitesOf(layout, nodes)) this.place(id, site);
   }
 
   /** Call this before the host connects. */
-  place(host: string, site: string): void {
+  place(host: string, site: string | null): void {
     this.#siteOf.set(host, site);
   }
 
@@ -30,7 +32,7 @@ export class SimulatedSites {
     return this.#siteOf.get(host) ?? null;
   }
 
-  placeOf(host: string): Place {
+  placeOf(host: string): HostPlace {
     return { host, site: this.of(host) };
   }
 

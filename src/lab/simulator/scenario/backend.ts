@@ -4,6 +4,7 @@
  */
 
 import type { Fault } from "../../faults/fault.ts";
+import { amongNodes } from "../../faults/sites.ts";
 import type { Backend, ClusterView, Finding, ScenarioAnswer, ScenarioRequest } from "../../scenario/backend.ts";
 import type { Scenario } from "../../scenario/language/syntax.ts";
 import { type PlayHandlers, play } from "../../scenario/play.ts";
@@ -107,7 +108,9 @@ class SimulatedBackend implements Backend {
   }
 
   async fault(fault: Fault<string>, forMs?: number): Promise<void> {
-    this.#observer?.fault(fault, forMs ?? null);
+    const { nodes, broker } = this.#environment;
+    const nodeSites = new Map(nodes.map(({ name }) => [name, broker.sites.of(name)]));
+    this.#observer?.fault(amongNodes(fault, nodeSites), forMs ?? null);
     await this.#faults.perform(fault, forMs);
   }
 

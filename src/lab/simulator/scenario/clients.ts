@@ -9,10 +9,13 @@ import type { ScenarioEnvironment } from "./environment.ts";
 /** The time until one end of a connection notices that the other is gone. */
 const NOTICED_MS = 1;
 
+/** The prefix keeps the name apart from those of nodes and of other clients. */
+export const hostOfClient = (client: string): string => `client:${client}`;
+
 export function scenarioClientHost({ loop, broker, rng, trace }: ScenarioEnvironment): ClientHost {
-  const start = async (client: string): Promise<ScenarioProcess> => {
-    // The prefix keeps the name apart from those of nodes and of other clients.
-    const name = `client:${client}`;
+  const start = async (client: string, site?: string): Promise<ScenarioProcess> => {
+    const name = hostOfClient(client);
+    if (site !== undefined) broker.sites.place(name, site);
     const process = new SimulatedProcess(broker, name, rng.fork(name));
     const { host } = process;
     const traced = (what: string, perform: () => void): void => {

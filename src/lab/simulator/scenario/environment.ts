@@ -75,6 +75,7 @@ export class ScenarioEnvironment extends SimulatedEnvironment {
   ) {
     super({ ...siteOf(options, nodes), observer }, new Rng(`script ${seed}`), onLine);
     this.options = options;
+    if (options.layout !== undefined) this.broker.sites.set(options.layout, nodes);
     this.interceptor.broker = this.broker;
     this.interceptor.onHold = (message, to, isHeld) => observer?.hold(message, to, isHeld);
     observer?.begin(() => this.loop.nowMs);
@@ -109,6 +110,7 @@ export class ScenarioEnvironment extends SimulatedEnvironment {
   async copy(node: SimulatedNode, name: string): Promise<SimulatedNode> {
     const disk = { syncMs: SYNC_MS, stuckUntilMs: 0 };
     const copy = new SimulatedNode(node.id, this.rng.fork(name), this.surroundings, disk, name);
+    this.broker.sites.place(name, this.broker.sites.of(node.name));
     const folder = `/data/${node.id}`;
     await copy.files.makeFolder(folder);
     for (const file of await node.files.list(folder)) {

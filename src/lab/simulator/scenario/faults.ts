@@ -78,7 +78,8 @@ export class ScenarioFaults {
       }
       case "heal":
         this.#environment.conditions.clear();
-        return this.#environment.interceptor.heal();
+        this.#environment.interceptor.heal();
+        return broker.sites.heal();
       case "hold":
       case "release":
       case "deliver":

@@ -5,18 +5,25 @@ import { linkFaults } from "../../faults/links.ts";
 import type { LinkEffect } from "../../faults/node-faults.ts";
 import { UnsupportedAction } from "../../scenario/backend.ts";
 import { cutLink, type LinkRule } from "../environment/link-conditions.ts";
+import { hostOfClient } from "./clients.ts";
 import type { ScenarioEnvironment } from "./environment.ts";
 
 type EndFault = () => void;
 
 /**
- * A fault hits each pair of nodes once, however many of its links match the pair. The clients' links are not affected.
+ * A fault hits each pair of nodes once, however many of its links match the pair. The clients' links are affected only
+ * by a partition that names a site or a client.
  */
 export function beginNetworkFault(environment: ScenarioEnvironment, fault: Fault<string>): EndFault {
   const { interceptor, nodes } = environment;
   if (fault.type === "block") {
     interceptor.block(fault.filter);
     return () => interceptor.end(fault.filter);
+  }
+  if (fault.type === "partition" && fault.holds) {
+    const { sites } = environment.broker;
+    const isClient = (name: string): boolean => !sites.names.includes(name) && environment.node(name) === undefined;
+    return sites.partition(fault.sides.map((side) => side.map((name) => (isClient(name) ? hostOfClient(name) : name))));
   }
   const named = (end: string | null): string[] => (end === null ? nodes.map(({ name }) => name) : [end]);
   const ends = new Map<string, EndFault>();

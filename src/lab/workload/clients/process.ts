@@ -29,6 +29,6 @@ export interface ScenarioProcess {
 export interface ClientHost {
   /** The true time, which no fault affects. Its timers and those of all processes fire in the order of their times. */
   readonly clock: Clock;
-  /** @throws UnsupportedAction if the process cannot connect */
-  start(name: string): Promise<ScenarioProcess>;
+  /** Without `site`, the process is near to all sites. @throws UnsupportedAction if it cannot connect */
+  start(name: string, site?: string): Promise<ScenarioProcess>;
 }

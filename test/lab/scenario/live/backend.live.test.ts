@@ -91,3 +91,23 @@ test("a live scenario warns of a node that never exists, and of an expectation w
     { line: 4, type: "usedUp" },
   ]);
 });
+
+test("a live scenario puts a client into a site, and isolates sites and clients", async () => {
+  const result = await play(`
+    cluster of 3, site eu 1, site us 1, site asia 1, rtt 10ms, priority n2 5
+    wait leader = n2 within 1m
+    client web, site eu
+    client api
+    web writes a = 1
+    isolate eu
+    web writes b = 1 fails within 500ms
+    api writes c = 1
+    expect read b = nothing
+    isolate api
+    api writes d = 1 fails within 500ms
+    heal
+    api watches ""
+    wait api sees b = 1
+  `);
+  expect(result).toEqual({ failure: null, warnings: [] });
+});

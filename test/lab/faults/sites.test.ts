@@ -1,0 +1,146 @@
+/** How sites are written and checked: in options, on a command line, at the prompt and in scenarios. */
+import { describe, expect, test } from "vitest";
+import { usageMessage } from "../../../src/cli/args/usage.ts";
+import { CLUSTER_COMMAND } from "../../../src/cli/commands/cluster/command.ts";
+import { translatorFor } from "../../../src/i18n/messages.ts";
+import { checkedPartition } from "../../../src/lab/cluster/faults/check-partition.ts";
+import { checkOptions } from "../../../src/lab/cluster/options.ts";
+import { completionOf } from "../../../src/lab/console/prompt-completion.ts";
+import { parsePromptLine } from "../../../src/lab/console/prompt-grammar.ts";
+import { parseProblemText } from "../../../src/lab/console/scenario-text.ts";
+import { nodeSitesOf } from "../../../src/lab/faults/sites.ts";
+import { faultText } from "../../../src/lab/faults/write-fault.ts";
+import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
+import { resolvedFault } from "../../../src/lab/scenario/resolve.ts";
+import { simulateScenario } from "../../../src/lab/simulator/scenario/backend.ts";
+
+const sites = { eu: 2, us: 2, asia: 1 };
+const LAYOUT = { sites, rttMs: { "eu:us": 80, "eu:asia": 150, "us:asia": 150 } };
+const PLACES = { nodeSites: nodeSitesOf(LAYOUT), sites: Object.keys(sites), clients: ["web", "host:42", "for"] };
+const NODE_IDS = [...PLACES.nodeSites.keys()];
+const en = translatorFor("en");
+
+describe("the options of startCluster", () => {
+  test("take one round trip, or one for every pair in either order, and give the size", () => {
+    const rttMs = { "us:eu": 80, "eu:asia": "150ms", "us:asia": "0.15s" };
+    expect(checkOptions({ sites, rttMs })).toMatchObject({ size: 5, layout: LAYOUT });
+    expect(checkOptions({ sites: { a: 1, b: 1 }, rttMs: "1s", size: 2 }).layout?.rttMs).toEqual({ "a:b": 1000 });
+  });
+
+  test.each<[object, string]>([
+    [{ sites: { n1: 1, eu: 2 } }, "got n1"],
+    [{ sites: { leader: 3 } }, "got leader"],
+    [{ sites: { "a:b": 3 } }, "got a:b"],
+    [{ sites: { eu: 0, us: 3 } }, "got eu=0"],
+    [{ sites: { eu: 50, us: 50 } }, "at most 99"],
+    [{ sites: {} }, "1 to 16 sites"],
+    [{ sites: ["eu"] }, "Invalid sites"],
+    [{ sites, size: 3 }, "expected 5"],
+    [{ sites, rttMs: { "eu:us": 80, "eu:asia": 80 } }, "nothing for us:asia"],
+    [{ sites, rttMs: { "eu:mars": 80 } }, "got eu:mars"],
+    [{ sites, rttMs: { "eu:eu": 80 } }, "got eu:eu"],
+    [{ sites, rttMs: { "eu:us": 80, "us:eu": 90 } }, "each pair once"],
+    [{ sites, rttMs: -1 }, "0 to 10000 ms"],
+    [{ sites, rttMs: Number.NaN }, "0 to 10000 ms"],
+    [{ sites, rttMs: "soon" }, "Invalid rttMs"],
+    [{ rttMs: 80 }, "without sites"],
+    [{ sites, broker: "nats-server" }, "embedded broker"],
+    [{ sites, nats: ["nats://127.0.0.1:4222"] }, "embedded broker"],
+  ])("refuse %j", (options, message) => {
+    expect(() => checkOptions(options)).toThrow(
+      expect.objectContaining({ code: "INVALID_OPTION", message: expect.stringContaining(message) }),
+    );
+  });
+});
+
+describe("a partition of a live cluster", () => {
+  const check = (sides: string[][], changes = {}) =>
+    checkedPartition({ type: "partition", sides }, { ...PLACES, isEmbedded: true, ...changes }, false);
+
+  test("holds messages only if it names a site or a client", () => {
+    const others = ["n2", "us", "web"].map((name) => check([["n1"], [name]]).holds);
+    expect(others).toEqual([undefined, true, true]);
+  });
+
+  test("is refused if a site and a client share a name, or if it names a client of a real nats-server", () => {
+    expect(() => check([["eu"], ["us"]], { clients: ["eu"] })).toThrow("one meaning");
+    expect(() => check([["n1"], ["web"]], { isEmbedded: false })).toThrow("real nats-server");
+  });
+});
+
+describe("graft cluster", () => {
+  const parse = (args: string) => CLUSTER_COMMAND.parse(args.split(" "), { LANG: "en_US.UTF-8" });
+
+  test("reads --sites and --rtt", () => {
+    const args = "--sites eu=2,us=2,asia=1 --rtt us:eu=80ms,eu:asia=150,us:asia=0.15s";
+    expect(parse(args)).toMatchObject({ settings: { size: 5, layout: LAYOUT } });
+  });
+
+  test.each([
+    ["--sites eu", '--sites cannot be "eu"'],
+    ["--sites eu=1,eu=2", "eu is listed twice"],
+    ["--sites n2=3", 'cannot be named "n2"'],
+    ["--sites a=1,b=1,c=1 --rtt a:b=1ms", "a:c is missing"],
+    ["--sites a=1,b=2 --rtt 11s", "at most 10 s"],
+    ["--sites a=1,b=2 --size 5", "--size 5 contradicts --sites"],
+    ["--sites a=1,b=2 --broker nats-server", "embedded broker"],
+    ["--rtt 80ms", "give --sites as well"],
+  ])("refuses %s", (args, message) => {
+    expect(usageMessage(en, parse(args).problem)).toContain(message);
+  });
+});
+
+describe("the prompt", () => {
+  const same = (name: string) => name;
+
+  test.each([
+    ["isolate eu", "partition eu | us asia"],
+    ["isolate eu us for 5s", "partition eu | us | asia"],
+    ['isolate "host:42" force', 'partition "host:42" | eu us asia'],
+    ["partition eu web", "partition eu web | us asia"],
+    ["partition n1, web", "partition n1 web | us asia n2"],
+    ["partition eu | us", "partition eu | us"],
+    ["isolate n1 for 5s", "isolate n1"],
+  ])("reads `%s` as `%s`", (line, statement) => {
+    const { fault } = parsePromptLine(line, NODE_IDS, PLACES).command;
+    expect(faultText(resolvedFault(fault, same, (name) => [name], PLACES))).toBe(statement);
+  });
+
+  test("completes sites and clients, but only in isolate and partition", () => {
+    const offers = (line: string) => completionOf(line, { nodeIds: NODE_IDS, places: PLACES, keys: [] }).offers;
+    expect([offers("isolate e"), offers("partition eu | w"), offers("crash e")]).toEqual([["eu"], ["web"], []]);
+  });
+});
+
+describe("a scenario", () => {
+  const CLUSTER = "cluster of 3, site eu 1, site us 1, site asia 1";
+  const failureOf = async (text: string) => (await simulateScenario(parseScenario(text), { seed: 1 })).failure;
+
+  test.each([
+    ["cluster of 3, site eu 1, site us 1", "add up to the size"],
+    ["cluster of 3, site n1 3", "cannot mean a node"],
+    ["cluster of 3, site eu 1, site eu 2", "a new name"],
+    ["cluster of 3, rtt 80ms", "after the sites"],
+    [`${CLUSTER}, rtt eu <> us 80ms`, "for every pair"],
+    [`${CLUSTER}, rtt eu <> us 80ms, rtt us <> eu 80ms`, "for each pair"],
+    [`${CLUSTER}, rtt eu <> us 80ms, rtt 80ms`, "for each pair"],
+    [`${CLUSTER}, rtt 11s`, "at most 10s"],
+    [`${CLUSTER}\nclient web, site mars`, '"eu", "us" or "asia"'],
+    [`${CLUSTER}\nclient eu`, "not in use"],
+    [`${CLUSTER}\nlet eu be leader`, "not in use"],
+    [`${CLUSTER}\ncrash eu`, "expected a node"],
+  ])("`%s` is refused", (text, message) => {
+    const problemOf = (error) => parseProblemText(en, "story", error.problem);
+    expect(() => parseScenario(text)).toThrow(expect.toSatisfy((error) => problemOf(error).includes(message)));
+  });
+
+  test("on the simulator has the round trips of its sites, and places a node that it adds", async () => {
+    const start = `${CLUSTER}, rtt 200ms, priority n1 5\nwait leader = n1 within 1m\nwait 2s\nclient web, site us`;
+    const puts = `${start}\nweb writes a = 1\nweb writes a = 2 within`;
+    expect(await failureOf(`${puts} 450ms`)).toBeNull();
+    expect(await failureOf(`${puts} 390ms`)).toMatchObject({ type: "answer" });
+    // Two of four nodes are no majority. If n4 stood in no site, it would give us and asia one.
+    expect(await failureOf(`${start}\nadd n4\nisolate eu\nwait no leader\nexpect no leader for 10s`)).toBeNull();
+    expect(await failureOf(`${start}\npartition n1 | eu`)).toMatchObject({ type: "refused" });
+  });
+});
