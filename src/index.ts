@@ -108,7 +108,6 @@ export type { StateMachine, StateMachineFactory } from "./lib/raft/ports/state-m
 export type { EntryAge } from "./lib/store/entry-age.ts";
 export type { NamespaceLimits, OperatorLimits } from "./lib/store/limits.ts";
 export type { ListedClient, ListedNamespace } from "./lib/store/listings.ts";
-export { checkDeterminism, type DeterminismReport, type LoggedCommand } from "./lib/store/machine/check-determinism.ts";
 export { defineMachine, type MachineDefinition } from "./lib/store/machine/definition.ts";
 export type { FormationWait } from "./lib/wire/formation-types.ts";
 

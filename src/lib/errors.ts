@@ -146,11 +146,6 @@ export type ErrorCode =
    */
   | "MACHINE_REJECTED"
   /**
-   * `checkDeterminism` got two different outcomes from one log. Remove the clock, the random numbers or the outside
-   * variable from the handler that `values.step` names.
-   */
-  | "NOT_DETERMINISTIC"
-  /**
    * `waitForSync` has found that the nodes in `values.nodes` hold different states at `values.index`. Make the
    * state machine deterministic.
    */

@@ -1,6 +1,6 @@
 /** Every public function and method, with its parameters. `wrong-arguments.live.test.ts` fails if one is missing. */
 import { join } from "node:path";
-import { type Cluster, type CommandClient, defineMachine, GraftError, type NatsConnection } from "../../src/index.ts";
+import { type Cluster, type CommandClient, GraftError, type NatsConnection } from "../../src/index.ts";
 import {
   absent,
   anything,
@@ -142,7 +142,6 @@ const FUNCTIONS: Methods = {
       queries: optional(only({})),
     }),
   ],
-  checkDeterminism: [only(defineMachine({ initial: () => ({}), commands: {} })), only([])],
   simulate: () => [
     callback(() => ({ replica: () => undefined })),
     skipping(

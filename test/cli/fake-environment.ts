@@ -65,7 +65,7 @@ export const reportOf = (id: string, changes: Partial<NodeReport> = {}): NodeRep
   voters: [],
   outgoing: [],
   learners: [],
-  featureLevel: 3,
+  featureLevel: 4,
   leaseMs: 300,
   role: "follower",
   term: 1,

@@ -14,6 +14,7 @@ import {
   startNode,
 } from "../../src/index.ts";
 import { startBroker } from "../../src/lab/broker/server.ts";
+import { writeOldFolders } from "../lib/store/machine/old-entries.ts";
 import { eventually } from "../support/eventually.ts";
 import { STEADY, testFolder } from "../support/live-cluster.ts";
 
@@ -86,12 +87,10 @@ test("a cluster of keys gets a state machine node by node, and its keys and back
 });
 
 test("commands that were logged at level 3 never run again after the raise, not even on a new member", async () => {
-  const { module, start, connect, expectStatus } = await site(1);
-  await start("a", { stateMachine: module(ORDER), featureLevel: 3 });
-  const shop = (await connect()).machine();
-  await shop.commands.order(5);
-  await expectStatus(/logs commands/);
+  const { root, module, start, connect, expectStatus } = await site(1);
+  await writeOldFolders(root, "shop", { a: [["order", 5]] });
   await start("a", { stateMachine: module(ORDER) });
+  const shop = (await connect()).machine();
   await expectStatus(/^(?![\s\S]*logs commands)[\s\S]*State machine: /);
 
   const stateMachine = module("taxed: (state, price) => state.orders.push(price + Math.random())");
@@ -106,14 +105,15 @@ test("commands that were logged at level 3 never run again after the raise, not 
 });
 
 test("a leader that has diverged at level 3 does not impose its state at the raise", async () => {
-  const { module, start, connect, expectStatus } = await site(3);
+  const { root, module, start, connect, expectStatus } = await site(3);
   const right = { stateMachine: module(ORDER) };
   const wrong = { stateMachine: module("order: (state, price) => state.orders.push(-price)"), priority: 9 };
-  const [a, b] = await Promise.all([start("a", wrong), start("b", right), start("c", { ...right, featureLevel: 3 })]);
+  // The longer log makes `a` the first leader.
+  await writeOldFolders(root, "shop", { a: [["order", 5]], b: [], c: [] });
+  const [a, b] = await Promise.all([start("a", wrong), start("b", right)]);
   const shop = (await connect()).machine();
-  await eventually(() => shop.commands.order(5));
-  await eventually(async () => expect(await shop.queries.all()).toMatchObject({ orders: [-5] }));
-  await expectStatus(/differs/);
+  await expect(shop.commands.order(6)).rejects.toMatchObject({ code: "FEATURE_NOT_ENABLED", values: { nodes: "c" } });
+  expect(await shop.queries.all()).toMatchObject({ orders: [-5] });
   const causes: string[] = [];
   for (const node of [a, b]) node.on("why", ({ why }) => causes.push(why.cause));
 

@@ -52,7 +52,7 @@ class Three {
     const opened = new Map<NodeId, OpenedNode>();
     for (const { id, worker } of workers) opened.set(id, await worker.call((api) => api.open(broker.servers)));
     opened.set("n3", { incarnation: n3.identity.incarnation, formation: n3.formation, latest: n3.latest });
-    const formation = newFormation(opened, { leaseMs: 0, featureLevel: 3 }, "f".repeat(32));
+    const formation = newFormation(opened, { leaseMs: 0, featureLevel: 4 }, "f".repeat(32));
     await Promise.all([n3.form(formation), ...workers.map(({ worker }) => worker.call((api) => api.form(formation)))]);
     const [driver] = await Promise.all([n3.start(), ...workers.map(({ worker }) => worker.call((api) => api.start()))]);
     onTestFinished(() => driver.close());

@@ -59,7 +59,6 @@ const ERRORS: Readonly<Record<ErrorCode, ErrorValues>> = {
   MACHINE_UNUSABLE: { file: "file:///app/machine.js", reason: "it exports no function createStateMachine" },
   MACHINE_REJECTED: { handler: "take", reason: "only 1 left" },
   SIMULATION_FAILED: { seed: 7 },
-  NOT_DETERMINISTIC: { step: "log[1] (take)", path: "state.left" },
   LEAD_LOST: { node: "n1" },
   NODE_RUNNING: { node: "n2" },
   ALREADY_MEMBER: { node: "n2" },

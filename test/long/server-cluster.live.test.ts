@@ -38,7 +38,7 @@ class Five {
       ({ identity, formation, latest }) =>
         [identity.nodeId, { incarnation: identity.incarnation, formation, latest }] as const,
     );
-    const formation = newFormation(new Map(opened), { leaseMs: 0, featureLevel: 3 }, "f".repeat(32));
+    const formation = newFormation(new Map(opened), { leaseMs: 0, featureLevel: 4 }, "f".repeat(32));
     await Promise.all(nodes.map((node) => node.form(formation)));
     for (const node of nodes) five.drivers.set(node.identity.nodeId, await node.start());
     onTestFinished(async () => {

@@ -48,7 +48,7 @@ async function startNodes(nats: ServerCluster, folder: string) {
     ({ identity, formation, latest }) =>
       [identity.nodeId, { incarnation: identity.incarnation, formation, latest }] as const,
   );
-  const formation = newFormation(new Map(opened), { leaseMs: 0, featureLevel: 3 }, "f".repeat(32));
+  const formation = newFormation(new Map(opened), { leaseMs: 0, featureLevel: 4 }, "f".repeat(32));
   await Promise.all(nodes.map((node) => node.form(formation)));
   return Promise.all(nodes.map((node) => node.start()));
 }

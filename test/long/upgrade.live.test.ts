@@ -22,6 +22,8 @@ const ROUNDS = 5;
 /** More keys than a single log entry removes when a prefix or a namespace is deleted. */
 const MANY_KEYS = 2_500;
 
+type Steps = Record<string, () => Promise<unknown>>;
+
 const inShop = (cluster: MixedCluster) => ({ ...cluster.login("shop"), namespace: "shop", ttlMs: LONG_TTL_MS });
 
 /** Starts the client and the operator of one version. */
@@ -121,10 +123,13 @@ const expectOutcomes = (cluster: MixedCluster): Promise<void> =>
 describe.skipIf(releasedMissing)(`an upgrade from the latest release${releasedSkipNote}`, { timeout: 360_000 }, () => {
   beforeAll(() => distOf("released"));
 
-  test("fails no call and loses no write, lock, queued request, ephemeral key or watch of a client of either version", async () => {
+  const title =
+    "at level %i fails no call and loses no write, lock, queued request, ephemeral key or watch of a client of either version";
+
+  test.each([4, 3])(title, async (firstLevel) => {
     const cluster = await MixedCluster.open(RELEASED_CONFIGURATION, { stateMachine: STATE_MACHINE });
-    // n3 holds the cluster at level 3 at first, so that the versions meet at both levels and while the level rises.
-    await Promise.all(IDS.map((id) => cluster.start(id, "released", id === "n3" ? { featureLevel: 3 } : {})));
+    // The old nodes keep their level, so only an upgraded leader can raise it.
+    await Promise.all(IDS.map((id) => cluster.start(id, "released", { featureLevel: firstLevel })));
     const old = await startUser(cluster, "released");
     const current = await startUser(cluster, "current");
     const users = [old, current];
@@ -148,14 +153,27 @@ describe.skipIf(releasedMissing)(`an upgrade from the latest release${releasedSk
       for (const user of users) expect(await user.backUp()).toMatchObject({ namespaces: 1, featureLevel });
       await load.paused(() => expectSameState(cluster));
     };
-    const steps: Record<string, () => Promise<unknown>> = {
-      "a follower is upgraded": () => cluster.makeLeader("n3").then(() => cluster.restartAs("n1", "current")),
-      "the upgraded node leads two old ones at level 3": () => leadMixed("n1", 3),
-      "an old node stops holding the level": () =>
-        cluster.restartAs("n3", "released").then(() => expectOutcomes(cluster)),
-      "the upgraded node leads two old ones at level 4": () => leadMixed("n1", 4),
+    const upgradeFollower = () => cluster.makeLeader("n3").then(() => cluster.restartAs("n1", "current"));
+    const fromLevel3: Steps = {
+      "a follower is upgraded": upgradeFollower,
+      "an old node leads it at level 3": () => leadMixed("n3", 3),
+      "the upgraded node leads, and raises the level while an old one is down": async () => {
+        await cluster.node("n2").stop();
+        await cluster.makeLeader("n1");
+        await cluster.atNewestLevel(["n1", "n3"]);
+        await load.progress(ROUNDS);
+        await cluster.start("n2", "released", { featureLevel: 3 });
+        await expectOutcomes(cluster);
+      },
+    };
+    const fromLevel4: Steps = {
+      "a follower is upgraded": upgradeFollower,
+      "the upgraded node leads two old ones": () => leadMixed("n1", 4),
       "it is rolled back while the others are still old": () => cluster.restartAs("n1", "released"),
       "it is upgraded again": () => cluster.restartAs("n1", "current"),
+    };
+    const steps: Steps = {
+      ...(firstLevel === 3 ? fromLevel3 : fromLevel4),
       "a second node is killed and upgraded": async () => {
         await cluster.node("n2").kill();
         await cluster.start("n2", "current");

@@ -47,14 +47,14 @@ test("the current code starts a cluster on the data folders of release 0.1.0, wi
 });
 
 test.each(voters.map(({ id }) => id))(
-  "the data folders of release 0.1.0 reach feature level 3 while the member %s is absent, and it catches up later",
+  "the data folders of release 0.1.0 reach feature level 4 while the member %s is absent, and it catches up later",
   async (absent) => {
     const present = voters.filter(({ id }) => id !== absent);
     const { servers, nodes, graft } = await clusterOn(await Promise.all(present.map(({ id }) => dataFolderOf(id))));
     expect(await entriesOf(graft)).toEqual(manifest.entries);
     await graft.locks.request("lock", ({ kv }) => kv.put("fenced", ""));
     expect(await graft.kv.increment("new counter")).toBe(1);
-    for (const node of nodes) await expect.poll(() => node.report()).toMatchObject({ featureLevel: 3, voters });
+    for (const node of nodes) await expect.poll(() => node.report()).toMatchObject({ featureLevel: 4, voters });
 
     const dataDir = await dataFolderOf(absent);
     const late = await startNode({ cluster: { name: "fixture" }, nats: { servers }, dataDir, logLevel: "silent" });

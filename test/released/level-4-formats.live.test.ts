@@ -108,8 +108,8 @@ describe.each(LEVEL_4_RELEASES)("with the fixtures of the release %s", (commit) 
 });
 
 test.each(MACHINES_WITH_COMMANDS)(
-  "the backup of a state machine that has logged commands is restored at level 3 (%s)",
+  "the backup of a state machine that has logged commands is restored at level 4 (%s)",
   async (fixtures) => {
-    expect((await contentsOf(await restored(fixtures))).configuration?.featureLevel).toBe(3);
+    expect((await contentsOf(await restored(fixtures))).configuration?.featureLevel).toBe(4);
   },
 );

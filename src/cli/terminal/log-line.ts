@@ -12,7 +12,6 @@ const BUG_CODES: ReadonlySet<unknown> = new Set<ErrorCode>([
   "INVARIANT_BROKEN",
   "MACHINE_UNUSABLE",
   "NODE_STOPPED",
-  "NOT_DETERMINISTIC",
   "SNAPSHOT_FAILED",
 ]);
 

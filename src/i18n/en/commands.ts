@@ -74,7 +74,7 @@ export const EN = {
   "allowed.duration": "a time from 1ms to 500h, as in 500ms, 10s, 1m30s or 1h",
   "allowed.log-level": "trace, debug, info, warn, error, fatal or silent",
   "allowed.feature-level":
-    "3 or 4 (a cluster can no longer stay at level 1 or 2, so leave the flag out: see docs/upgrading.md)",
+    "4 (a cluster can no longer stay at a lower level, so leave the flag out: see docs/upgrading.md)",
   "allowed.snapshot-every": "a whole number from 100 to 1000000000",
   "allowed.lang": "en or zh, or a tag such as en-US or zh-CN",
   "allowed.consistency": "linearizable or stale",
@@ -409,8 +409,6 @@ export const EN = {
     "{folder} was written without a state machine, and a state machine of bytes cannot be added later; nothing was changed. If the other nodes run the state machine, start this node with --join on an empty folder. Otherwise start a new cluster with another --name on empty folders, or leave out --state-machine.",
   "error.MACHINE_REJECTED": "the state machine rejected {handler} ({reason}); nothing was changed.",
   "error.SIMULATION_FAILED": "The simulation of the application fails with seed {seed}.",
-  "error.NOT_DETERMINISTIC":
-    "the state machine is not deterministic: two runs of one log differ in {path} after {step}.",
   "error.LEAD_LOST": "{node} has lost its leader lease.",
   "error.NODE_RUNNING": "{node} is running, but this operation needs a node that is down. Nothing was changed.",
   "error.ALREADY_MEMBER": "{node} is a member already; nothing was changed.",

@@ -103,8 +103,8 @@ export const STATUS_EN = {
   store: "Store: {usage}",
   machine: "State machine: {size}",
   "machine.commands":
-    "The state machine logs commands, and a restart runs them again. Keep its handlers unchanged and deterministic until the cluster is at feature level 4 and this note is gone.",
-  "machine.waits": "The state machine starts once every member runs with it (--state-machine FILE) at feature level 4.",
+    "The state machine logs commands, and a restart runs them again. Keep its handlers unchanged and deterministic until the upgrade is finished and this note is gone.",
+  "machine.waits": "The state machine starts once every member runs with it (--state-machine FILE).",
   namespace: "Namespace {namespace}: {usage}",
   moreLines: "{count} more lines do not fit. graft status without --watch shows them.",
   moreNamespaces: "graft namespaces shows {count} more.",
@@ -148,5 +148,5 @@ export const STATUS_EN = {
   "alarm.memory.machine":
     "{node} is short of memory, so the store refuses to grow. The state machine holds {machine}, and the store only {store}. Shrink the machine's state with a command, or give the nodes more memory.",
   "alarm.diverged":
-    'the state of {node} differs from that of {others}, first seen at entry {index}. The usual causes are a node that was started without its --state-machine, and a state machine of bytes (or a typed one below feature level 4) that a deployment has changed or that is not deterministic. See "Nodes have diverged" in docs/recovery.md.',
+    'the state of {node} differs from that of {others}, first seen at entry {index}. The usual causes are a node that was started without its --state-machine, and a state machine of bytes that a deployment has changed or that is not deterministic. See "Nodes have diverged" in docs/recovery.md.',
 } as const;

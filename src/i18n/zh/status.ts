@@ -94,8 +94,8 @@ export const STATUS_ZH = {
   store: "存储：{usage}",
   machine: "状态机：{size}",
   "machine.commands":
-    "状态机在日志中记录的是命令，重启时会重新执行。在集群升到特性级别 4、本提示消失之前，请不要修改处理函数，并保持其确定性。",
-  "machine.waits": "所有成员都带上状态机（--state-machine FILE）运行，且集群达到特性级别 4 后，状态机才会启用。",
+    "状态机在日志中记录的是命令，重启时会重新执行。在升级完成、本提示消失之前，请不要修改处理函数，并保持其确定性。",
+  "machine.waits": "所有成员都带上状态机（--state-machine FILE）运行后，状态机才会启用。",
   namespace: "命名空间 {namespace}：{usage}",
   moreLines: "还有 {count} 行显示不下，可用不带 --watch 的 graft status 查看。",
   moreNamespaces: "其余 {count} 个可用 graft namespaces 查看。",
@@ -135,5 +135,5 @@ export const STATUS_ZH = {
   "alarm.memory.machine":
     "{node} 内存不足，存储已拒绝增长。状态机占 {machine}，而存储只占 {store}。请用命令缩减状态机的状态，或给节点更多内存。",
   "alarm.diverged":
-    "{node} 的状态与 {others} 不一致，最早发现于第 {index} 条日志。常见原因有：节点启动时漏掉了 --state-machine，或者字节状态机（以及特性级别 4 以下的带类型的状态机）被某次部署改动过，或不是确定性的。请看 docs/zh/recovery.md 的“节点出现分歧”。",
+    "{node} 的状态与 {others} 不一致，最早发现于第 {index} 条日志。常见原因有：节点启动时漏掉了 --state-machine，或者字节状态机被某次部署改动过，或不是确定性的。请看 docs/zh/recovery.md 的“节点出现分歧”。",
 } as const;

@@ -16,7 +16,7 @@ export interface ChaosOperatorOptions {
 const CALL_TIMEOUT_MS = 2_000;
 const RETRY_MS = 500;
 
-/** Faults, a feature level below 3 or the permissions of NATS may make any call fail, which is no violation. */
+/** Faults or the permissions of NATS may make any call fail, which is no violation. */
 export class ChaosOperator {
   readonly #options: ChaosOperatorOptions;
   /** The namespaces of this run that may exist. */

@@ -3,8 +3,7 @@
  *
  * The load runs in rounds. Each round has new clients, new names and its own checkers, which run when it ends. So
  * a long run needs no more memory than a short one, and reports a violation soon. Every other round has a
- * namespace of its own, which is deleted during the next round. The cluster refuses the calls that need a higher
- * feature level than it has.
+ * namespace of its own, which is deleted during the next round.
  *
  * These operations are counted under `coordination` in the summary, and are not part of `operations` or of the history
  * file. The faults that hit a holder do not count in `faults`.

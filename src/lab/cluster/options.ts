@@ -65,7 +65,7 @@ export interface ClusterOptions {
    */
   readonly leaseMs?: number;
   /**
-   * The highest feature level that the nodes agree to. The level of a cluster never decreases. At least 3.
+   * The highest feature level that the nodes agree to. The level of a cluster never decreases. At least 4.
    * Default: the highest.
    */
   readonly featureLevel?: number;

@@ -53,8 +53,8 @@ export interface MachineClient<Definition extends MachineDefinition> {
     >;
   };
   /**
-   * Each method rejects with MACHINE_REJECTED if the handler throws, and with INVALID_REQUEST if
-   * the leader lacks the query.
+   * Each method rejects with MACHINE_REJECTED if the handler throws, with INVALID_REQUEST if the leader lacks the
+   * query, and with FEATURE_NOT_ENABLED while the state machine cannot start.
    */
   readonly queries: {
     readonly [Name in keyof Definition["queries"]]: (

@@ -67,7 +67,7 @@ export interface RaftNodeOptions {
   /**
    * The highest feature level that this node agrees to. The cluster raises its level as soon as all members agree,
    * and older versions cannot run in it afterwards. Pass the present level during an upgrade to keep a downgrade
-   * possible. At least 3. Default: the highest.
+   * possible. At least 4. Default: the highest.
    */
   readonly featureLevel?: number;
   /** A whole number from 0. Leadership moves to the caught-up node with the highest priority. Default 0. */

@@ -5,12 +5,15 @@
  * - A node announces a `FormationRecord` only after it is durable, so a crash never retracts an announcement.
  * - A proposal's `clusterId` is never reused, so a statement about a proposal stays true forever.
  */
-import { FEATURE_LEVEL_FLOOR, type Index, type Member, type NodeId } from "../raft/core/types.ts";
+import type { Index, Member, NodeId } from "../raft/core/types.ts";
 import type { Formation } from "../raft/ports/storage.ts";
 
-/** Returns the field `featureLevel` of a message or a proposal. Any leader raises a cluster to the floor by itself. */
+/** Formation names no lower level. Without one, a cluster begins at level 1, and its leader raises it. */
+const FOUNDING_LEVEL_MIN = 4;
+
+/** Returns the field `featureLevel` of a message or a proposal. */
 export const foundingLevel = (featureLevel = 0): { readonly featureLevel?: number } =>
-  featureLevel > FEATURE_LEVEL_FLOOR ? { featureLevel } : {};
+  featureLevel >= FOUNDING_LEVEL_MIN ? { featureLevel } : {};
 
 /** A proposal for a new cluster. */
 export interface FormationProposal {
@@ -20,7 +23,7 @@ export interface FormationProposal {
   /** The first voters, including the proposer, sorted by id. */
   readonly members: readonly Member[];
   readonly leaseMs: number;
-  /** The level at which the cluster begins. Absent unless all members have announced one above FEATURE_LEVEL_FLOOR. */
+  /** The level at which the cluster begins. Absent unless all members have announced one. */
   readonly featureLevel?: number;
 }
 
@@ -104,7 +107,7 @@ export interface FormationMessage {
   readonly leaseMs: number;
   /**
    * The feature level at which the sender's proposal or cluster is founded, or else the highest that the sender agrees
-   * to. Absent unless it is above FEATURE_LEVEL_FLOOR.
+   * to. Absent below FOUNDING_LEVEL_MIN.
    */
   readonly featureLevel?: number;
   readonly body: FormationBody;

@@ -54,7 +54,7 @@ describe("valid arguments of graft cluster", () => {
   test("every option is parsed into its setting", () => {
     const args =
       "--size 5 --name zy_cluster --broker nats-server --port 4333 --data ./d --election-timeout 150-300 --heartbeat 30 " +
-      "--snapshot-every 500 --feature-level 3 --record --chaos rough --seed 7 --history h.jsonl --duration 2m --json --log-level debug --no-prompt --dashboard 8080 --lang zh";
+      "--snapshot-every 500 --feature-level 4 --record --chaos rough --seed 7 --history h.jsonl --duration 2m --json --log-level debug --no-prompt --dashboard 8080 --lang zh";
     expect(CLUSTER_COMMAND.parse(args.split(" "), ENGLISH)).toEqual({
       type: "run",
       language: "zh",
@@ -70,7 +70,7 @@ describe("valid arguments of graft cluster", () => {
         dataDir: "./d",
         timing: { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 300, heartbeatMs: 30, earlyStartStepMs: 10 },
         snapshotEvery: 500,
-        featureLevel: 3,
+        featureLevel: 4,
         record: true,
         chaos: { level: "rough", seed: 7, historyFile: "h.jsonl" },
         durationMs: 120_000,
@@ -118,7 +118,7 @@ describe("valid arguments of graft cluster", () => {
 });
 
 const badValues: [string, string[]][] = [
-  ["feature-level", ["0", "1", "2", "5", "x"]],
+  ["feature-level", ["0", "1", "2", "3", "5", "x"]],
   ["snapshot-every", ["99", "0", "x", "1e6", "-100", "1000000001", "100.5"]],
   ["size", ["0", "x", "100", "3.5", "-1", "1e1", "0x3", " 3", "三", "99999999999"]],
   ["name", ["a.b", "a b", "集群", "n".repeat(65), "a\n", "*"]],

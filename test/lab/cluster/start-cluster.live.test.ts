@@ -23,7 +23,7 @@ test("a cluster runs with the given name, port, leaseMs and featureLevel, and cl
   const port = await freePort();
   const lines: string[] = [];
   const log = { logLevel: "info", onLog: (line: string) => lines.push(line) } as const;
-  const given = { leaseMs: 4321, featureLevel: 3 };
+  const given = { leaseMs: 4321, featureLevel: 4 };
   const { cluster, events, leader } = await start({ name: "zy", port, dataDir, ...given, ...log });
   const nats = `nats://127.0.0.1:${port}`;
   expect(events).toContainEqual({ type: "clusterStarted", size: 1, name: "zy", nats });

@@ -51,7 +51,7 @@ describe.each(["same", "worker"] as const)("a node with thread: %s", (thread) =>
     const { start } = await setUp(thread);
     const lines: string[] = [];
     const log = { logLevel: "info", onLog: (line: string) => lines.push(line) } as const;
-    const given = { id: "own", leaseMs: 4321, featureLevel: 3 };
+    const given = { id: "own", leaseMs: 4321, featureLevel: 4 };
     const node = await start("n1", 1, { ...given, ...log, memoryLimitBytes: 3 * 2 ** 30 });
     await expect.poll(() => node.report()).toMatchObject(given);
     expect(await node.metrics()).toContain(`\ngraft_memory_resident_limit_bytes ${3 * 2 ** 30}\n`);
@@ -151,7 +151,7 @@ test("a restarted node has replayed its log when its start resolves, and warns o
   expect(warnings).toMatchObject([{ option: "size", value: 3 }]);
 });
 
-test.each([1, 2])("a start with featureLevel %i is refused, and the error names the upgrade step", async (level) => {
+test.each([1, 2, 3])("a start with featureLevel %i is refused, and the error names the upgrade step", async (level) => {
   const { start } = await setUp("same");
   await expect(start("n1", 1, { featureLevel: level })).rejects.toMatchObject({
     code: "INVALID_OPTION",

@@ -42,10 +42,8 @@ const printOutcome = (call: string): string => `
   }
 `;
 
-/** A script that makes the package use a timer, by calling `checkDeterminism`. */
-const USE_A_TIMER = printOutcome(
-  `graft.checkDeterminism(graft.defineMachine({ initial: () => ({}), commands: { touch() {} } }), [["touch"]])`,
-);
+/** A script that makes the package use a timer. */
+const USE_A_TIMER = printOutcome(`graft.startCluster({ size: 1, logLevel: "silent" }).then((one) => one.close())`);
 
 test("if a future Node.js changes its private timer fields, the package still works in a program without fake timers", async () => {
   expect(await printedBy(OTHER_FIELDS, USE_A_TIMER)).toBe("done");

@@ -6,7 +6,7 @@
 import { termAt } from "../../../lib/raft/core/log.ts";
 import type { Message } from "../../../lib/raft/core/message.ts";
 import { BATCH_ENTRIES_MAX, TRAILING_ENTRIES } from "../../../lib/raft/core/state.ts";
-import { DEFAULT_TIMING, FEATURE_LEVEL_MAX } from "../../../lib/raft/core/types.ts";
+import { DEFAULT_TIMING } from "../../../lib/raft/core/types.ts";
 import { SNAPSHOT_CHUNK_BYTES } from "../../../lib/raft/driver/snapshots/snapshot-manager.ts";
 import type { FormationWait } from "../../../lib/wire/formation-types.ts";
 import { KvHistory } from "../../checkers/history.ts";
@@ -98,11 +98,10 @@ export class ScenarioEnvironment extends SimulatedEnvironment {
   }
 
   /** Forms the cluster, and reports a violation if that fails. */
-  async form(featureLevel = FEATURE_LEVEL_MAX): Promise<void> {
+  async form(): Promise<void> {
     const { loop, options } = this;
-    for (const node of this.cluster.nodes) node.preferFeatureLevel(featureLevel);
     if (options.isSelfFormed) return this.cluster.formThemselves(options.size, options.leaseMs);
-    await this.awaitFormation(this.cluster.form(options.size, options.leaseMs, featureLevel));
+    await this.awaitFormation(this.cluster.form(options.size, options.leaseMs));
     this.trace.write(`formed at ${loop.nowMs}`);
   }
 

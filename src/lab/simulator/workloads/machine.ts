@@ -1,22 +1,18 @@
 /**
  * Clients send commands to a typed state machine without waiting in between. Each must be applied in its order, once,
  * and on the state on which a leader has run it. Some overflow the stack on some states, and may be refused only there.
- * For others the validator returns a promise on the leader alone, as Zod does if only the leader lacks the stack. These
- * must never be applied.
+ * For others the validator returns a promise, as Zod does when it lacks the stack. These must never be applied.
  *
- * Each start of a node brings another version of the handler, and no two runs for an outcome give the same state. A
- * cluster that begins below the level of outcomes is held there for a while, and logs commands meanwhile. One of its
- * nodes may then report a state of its own, which must not become the first outcome if the others outvote it.
+ * Each start of a node brings another version of the handler and of `initial`, and no two runs give the same state.
+ * Some commands have a result so large that their outcomes fill the leader's window.
  */
 import type { Graft } from "../../../lib/client/graft.ts";
 import { codeOf, isGraftError } from "../../../lib/errors.ts";
-import { configurationIn } from "../../../lib/raft/core/state.ts";
-import { FEATURE_LEVEL_MAX, type Index, type Term } from "../../../lib/raft/core/types.ts";
-import { OUTCOME_LEVEL, type OutcomeEntries, type OutcomeRun } from "../../../lib/raft/ports/outcomes.ts";
+import type { Index } from "../../../lib/raft/core/types.ts";
+import type { OutcomeRun } from "../../../lib/raft/ports/outcomes.ts";
 import { defineMachine } from "../../../lib/store/machine/definition.ts";
 import { TypedMachine } from "../../../lib/store/machine/typed-machine.ts";
 import { times } from "../../workload/greedy/load-client.ts";
-import type { SimulatedNode } from "../environment/node.ts";
 import { Loops, type Workload, type WorkloadDeps } from "./workload.ts";
 
 /** A fragile command overflows the stack if the count is a multiple of this. */
@@ -27,7 +23,9 @@ const WRONG_FORECAST_CHANCE = 0.1;
 /** The term of such an outcome. With a term that has had a leader, its id could equal that of a logged outcome. */
 const UNREACHED_TERM = Number.MAX_SAFE_INTEGER;
 
-const DIVERGED_CHANCE = 0.5;
+/** The chance that a pipeline begins with commands whose outcomes fill the leader's window. */
+const LARGE_CHANCE = 0.05;
+const LARGE_RESULT = "x".repeat(100_000);
 
 const pages = (items: number, size: number): number => (items <= 0 ? 0 : 1 + pages(items - size, size));
 
@@ -38,26 +36,28 @@ interface Input {
 }
 
 interface State {
+  /** The version of the node whose `initial` has become the first outcome. */
+  readonly founder: number;
   count: number;
   recent: { readonly id: number; readonly stamp: string }[];
 }
 
-/** What the handler and its validator know of the node that runs them. */
+/** What the handler and `initial` know of the node that runs them. */
 interface HandlerHost {
-  isReplaying(): boolean;
+  readonly version: number;
   stamp(): string;
   ran(state: State): void;
 }
 
 const counter = (host: HandlerHost) =>
   defineMachine({
-    initial: (): State => ({ count: 0, recent: [] }),
+    initial: (): State => ({ founder: host.version, count: 0, recent: [] }),
     schemas: {
       next: {
         "~standard": {
           validate(input: unknown) {
             const result = { value: input as Input };
-            return result.value.isPromised && !host.isReplaying() ? Promise.resolve(result) : result;
+            return result.value.isPromised ? Promise.resolve(result) : result;
           },
         },
       },
@@ -70,8 +70,9 @@ const counter = (host: HandlerHost) =>
         host.ran(state);
         return state.count;
       },
+      large: () => LARGE_RESULT,
     },
-    queries: { count: ({ count }) => count },
+    queries: { count: ({ count }) => count, founder: ({ founder }) => founder },
   });
 
 interface Observer {
@@ -84,29 +85,20 @@ interface Observer {
 /** Reports the leader's runs and the applied commands separately. */
 class ObservedCounter extends TypedMachine {
   readonly #observer: Observer;
-  #isReplaying = false;
-  #stamps = 0;
 
   constructor(version: number, observer: Observer) {
-    super(
-      counter({
-        isReplaying: () => this.#isReplaying,
-        stamp: () => (this.hasOutcomes ? `${version}.${++this.#stamps}` : ""),
-        ran: (state) => this.#isReplaying || observer.tried(state),
-      }),
-    );
+    let runs = 0;
+    super(counter({ version, stamp: () => `${version}.${++runs}`, ran: observer.tried }));
     this.#observer = observer;
   }
 
-  override apply(command: Uint8Array): Uint8Array {
-    this.#isReplaying = true;
-    const result = this.#observed(() => super.apply(command));
-    this.#isReplaying = false;
-    return result;
-  }
-
   override applyOutcome(outcome: Uint8Array, index: Index): Uint8Array {
-    return this.#observed(() => super.applyOutcome(outcome, index));
+    const stateNow = (): State => JSON.parse(JSON.stringify(this.state));
+    const before = this.hasOutcomes ? stateNow() : null;
+    const result = super.applyOutcome(outcome, index);
+    const after = stateNow();
+    if (before !== null && JSON.stringify(after) !== JSON.stringify(before)) this.#observer.applied(before, after);
+    return result;
   }
 
   /**
@@ -129,34 +121,6 @@ class ObservedCounter extends TypedMachine {
       append: (outcome, term) => run.append(outcome, term),
     };
   }
-
-  #observed(apply: () => Uint8Array): Uint8Array {
-    const stateNow = (): State => JSON.parse(JSON.stringify(this.state));
-    const before = stateNow();
-    const result = apply();
-    const after = stateNow();
-    if (JSON.stringify(after) !== JSON.stringify(before)) this.#observer.applied(before, after);
-    return result;
-  }
-}
-
-/** Reports a digest that no other node has. Its real state is the common one, so the other checks still hold. */
-class DivergedCounter extends ObservedCounter {
-  readonly #onImposed: () => void;
-
-  constructor(version: number, observer: Observer, onImposed: () => void) {
-    super(version, observer);
-    this.#onImposed = onImposed;
-  }
-
-  override get stateDigest(): string {
-    return "diverged";
-  }
-
-  override firstOutcome(term: Term): OutcomeEntries {
-    if (this.hasCommands) this.#onImposed();
-    return super.firstOutcome(term);
-  }
 }
 
 /**
@@ -177,6 +141,7 @@ export class MachineWorkload extends Loops implements Workload {
   #ids = 0;
   /** The highest count that a client has read. */
   #count = 0;
+  #founder: number | null = null;
 
   constructor(deps: WorkloadDeps) {
     super(deps);
@@ -197,15 +162,8 @@ export class MachineWorkload extends Loops implements Workload {
       isForecastWrong: () => forecastRng.chance(WRONG_FORECAST_CHANCE),
     };
     let version = 0;
-    const { nodes } = deps.environment.cluster;
-    const divergedRng = deps.rng.fork("diverged");
-    const diverged = divergedRng.chance(DIVERGED_CHANCE) ? divergedRng.pick(nodes) : null;
-    for (const node of nodes)
-      node.createStateMachine = () =>
-        node === diverged
-          ? new DivergedCounter(++version, observer, () => this.#checkImposed(node))
-          : new ObservedCounter(++version, observer);
-    if (deps.setup.featureLevel < OUTCOME_LEVEL) this.#agreeTo(OUTCOME_LEVEL - 1);
+    for (const node of deps.environment.cluster.nodes)
+      node.createStateMachine = () => new ObservedCounter(++version, observer);
   }
 
   start(): void {
@@ -213,16 +171,15 @@ export class MachineWorkload extends Loops implements Workload {
     const pauseMs = (): number => Math.max(300, setup.timing.electionTimeoutMaxMs) * rng.scaled(0.3, 4);
     for (const graft of [environment.connect("m1"), environment.connect("m2")])
       void this.repeat("a pipeline of commands", () => this.#pipeline(graft), pauseMs);
-    environment.loop.after(setup.faultMs * rng.between(0.2, 0.9), () => this.#agreeTo(FEATURE_LEVEL_MAX));
+    const reader = environment.connect("m3");
+    void this.repeat("a stale query", () => this.#checkFounder(reader), pauseMs);
   }
 
-  #checkImposed({ id, state }: SimulatedNode): void {
-    const voters = state === null ? 0 : configurationIn(state).voters.length;
-    if (voters > 2) this.#report(`${id} has logged its state, although the other voters of ${voters} share another`);
-  }
-
-  #agreeTo(featureLevel: number): void {
-    for (const node of this.deps.environment.cluster.nodes) node.preferFeatureLevel(featureLevel);
+  async #checkFounder(graft: Graft): Promise<void> {
+    const { queries } = graft.machine<ReturnType<typeof counter>>();
+    const founder = await queries.founder(undefined, { consistency: "stale" });
+    this.#founder ??= founder;
+    if (founder !== this.#founder) this.#report(`queries saw the initial states ${this.#founder} and ${founder}`);
   }
 
   async #pipeline(graft: Graft): Promise<void> {
@@ -239,7 +196,8 @@ export class MachineWorkload extends Loops implements Workload {
         if (error.values.cause !== "async") this.#report(`a promised validation was reported as: ${error.message}`);
       });
     const before = this.#count;
-    const [, results] = await Promise.all([
+    const [, , results] = await Promise.all([
+      rng.chance(LARGE_CHANCE) ? Promise.all(times(4, () => commands.large())) : null,
       rng.chance(0.3) ? promised() : null,
       Promise.all(times(2 + rng.below(3), () => next(rng.chance(0.4)))),
     ]);

@@ -169,8 +169,7 @@ async function rescueLocked(
     onProgress?.({ bytes: Math.min(bytes, info.bytes), totalBytes: info.bytes });
   if (!isResumed) await duringStep({ step: "copy", folder }, keepOldFiles(environment, folder, keptIn, onCopied));
   const machineData = own === null ? null : new CheckedStateMachine(own).snapshot();
-  const hasOutcomes = own?.commandNames?.hasOutcomeData === true;
-  const old = { store, machineData, hasOutcomes, clusterId: formation.clusterId, configuration, last };
+  const old = { store, machineData, clusterId: formation.clusterId, configuration, last };
   const writing = writeSuccessor(environment, {
     ...identity,
     folder,

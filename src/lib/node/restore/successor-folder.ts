@@ -16,7 +16,6 @@ import {
   type LogPosition,
   type NodeId,
 } from "../../raft/core/types.ts";
-import { OUTCOME_LEVEL } from "../../raft/ports/outcomes.ts";
 import type { FileSystem } from "../../storage/file-system.ts";
 import { FORMATION_FILE } from "../../storage/formation-file.ts";
 import { DEFAULT_SEGMENT_BYTES, firstSegment } from "../../storage/open-storage.ts";
@@ -122,8 +121,7 @@ export async function writeSuccessor(
   const clusterId = successorId(old.clusterId, term, randomHex());
   const identity = { clusterName, nodeId, incarnation: randomHex() };
   const self = { id: nodeId, incarnation: identity.incarnation };
-  const featureLevel = old.hasOutcomes ? OUTCOME_LEVEL : FEATURE_LEVEL_FLOOR;
-  const configuration = configurationOfVoters([self], old.configuration.leaseMs, featureLevel);
+  const configuration = configurationOfVoters([self], old.configuration.leaseMs, FEATURE_LEVEL_FLOOR);
   const state = { identity, formation: { clusterId, configuration }, hardState: { term, votedFor: null } };
   const leases = leaseSummary(old.store, maxTtlMs);
   let machineBytes = 0;

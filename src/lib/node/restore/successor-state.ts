@@ -15,7 +15,6 @@
 import { invalidOption } from "../../errors.ts";
 import type { LogPosition } from "../../raft/core/types.ts";
 import { encodeSessions, encodeStore, SectionReader } from "../../raft/driver/apply/snapshot-sections.ts";
-import { CHAIN_SNAPSHOT_START } from "../../store/machine/snapshot.ts";
 import { Store } from "../../store/store.ts";
 import { ChangeKind } from "../../wire/store-codec.ts";
 
@@ -30,8 +29,6 @@ export interface OldState {
   readonly store: Store;
   /** The snapshot of the application's state machine, or null if it has none. It can be read once. */
   readonly machineData: AsyncIterable<Uint8Array> | null;
-  /** Whether that snapshot is in the format of a typed state machine that logs outcomes. */
-  readonly hasOutcomes: boolean;
 }
 
 export interface FirstPosition extends LogPosition {
@@ -66,8 +63,7 @@ export async function readOldState(data: AsyncIterable<Uint8Array>, hasStateMach
   const { version } = await reader.sessions();
   if (version > 1) await store.restore(reader.store());
   else if (!hasStateMachine) await store.kv.restore(reader.rest());
-  if (!hasStateMachine) return { store, machineData: null, hasOutcomes: false };
-  return { store, hasOutcomes: await reader.restStartsWith(CHAIN_SNAPSHOT_START), machineData: reader.rest() };
+  return { store, machineData: hasStateMachine ? reader.rest() : null };
 }
 
 /** What the successor does about the clients of the old cluster. */

@@ -123,7 +123,7 @@ export interface NamespacesStatus {
 export interface MachineStatus {
   /**
    * What the node's log holds for the machine. With `commands`, a restart runs them again, so the handlers must not
-   * change. With `nothing`, the machine waits until every member has it at feature level 4.
+   * change. With `nothing`, the machine waits until every member has it.
    */
   readonly logs: "outcomes" | "commands" | "nothing";
   /** About the size of the state as JSON. Null until the first outcome. */

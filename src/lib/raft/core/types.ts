@@ -49,7 +49,7 @@ export const FEATURE_LEVEL_MAX = 4;
  * The feature level that every supported release understands. A leader raises a cluster to it without asking the
  * members. It does not follow FEATURE_LEVEL_MAX: a silent member may run the release before this one.
  */
-export const FEATURE_LEVEL_FLOOR = 3;
+export const FEATURE_LEVEL_FLOOR = 4;
 
 export const featureLevelOf = (configuration: Configuration): number => configuration.featureLevel ?? 1;
 

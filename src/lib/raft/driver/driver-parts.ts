@@ -16,13 +16,14 @@ import { withErrorCode } from "./driver-errors.ts";
 import { Handovers } from "./handovers.ts";
 import { LeadershipOffers } from "./leadership-offers.ts";
 import { MemoryGuard } from "./memory/memory-guard.ts";
+import { StateComparison } from "./migration/state-comparison.ts";
 import { Persister } from "./persist.ts";
 import { Admission } from "./requests/admission.ts";
 import { ClientIds } from "./requests/client-ids.ts";
 import { CommandGate } from "./requests/command-gate.ts";
 import { CommandTrials } from "./requests/command-trials.ts";
+import { EarlyQueries } from "./requests/early-queries.ts";
 import { PendingProposals } from "./requests/pending-proposals.ts";
-import { StateComparison } from "./requests/state-comparison.ts";
 import { SlowCalls } from "./slow-calls.ts";
 import { SlowVotes } from "./slow-votes.ts";
 import { SnapshotManager } from "./snapshots/snapshot-manager.ts";
@@ -126,6 +127,7 @@ export function createDriverParts(deps: DriverDeps, hooks: DriverHooks): DriverP
     clock,
     gate: typed?.gate ?? null,
     trials: typed && new CommandTrials({ ...trialDeps, ...typed }),
+    earlyQueries: typed && new EarlyQueries({ state, clock, requests, ...typed }),
     hasOwnMachine: sessions.hasOwnMachine,
     clientIds: new ClientIds(deps.identity.clusterId, deps.randomHex),
     leader: hooks.announcedLeader,
@@ -172,7 +174,7 @@ function createTypedParts(
     requestDrain,
     offerLeadership,
   });
-  const gate = new CommandGate({ state, names, comparison, hasRunWithoutMachine, announcedByAll });
+  const gate = new CommandGate({ state, clock, names, comparison, announcedByAll });
   return { names, gate, comparison };
 }
 

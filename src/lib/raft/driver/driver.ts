@@ -152,6 +152,7 @@ export class Driver {
       handovers.poll();
       this.#settings.logChanges();
       requests.expire(nowMs);
+      this.#parts.comparison?.poll();
       admission.afterDrain();
       this.#inbox.wakeAt(Math.min(state.wakeAtMs, requests.expiresAtMs, coordinator.wakeAtMs), nowMs);
       this.#parts.snapshots.poll(nowMs);

@@ -1,51 +1,33 @@
-/**
- * What a leader must know about a state machine whose commands have names. Below feature level 4, a node stops at a
- * committed command whose name it does not know, so the leader checks each name before it logs the command.
- */
+/** What the driver must know about a typed state machine, whose commands and queries have names. */
+import type { Index } from "../core/types.ts";
 import type { OutcomeMachine } from "./outcomes.ts";
 import type { StateMachine } from "./state-machine.ts";
 
-/** Runs a command on the state that the earlier calls have left. `problem` says why the command would stop a node. */
-export type CommandTrial = (command: Uint8Array) => CommandResult | { readonly problem: string };
-
-export interface CommandResult {
-  readonly result: Uint8Array;
-  /**
-   * The validator returned a promise, as Zod does when it overflows the stack. With more stack, the handler might run.
-   */
-  readonly isUnchecked?: boolean;
+/** What `driver/migration` must know about a state machine whose log held commands before it held outcomes. */
+export interface MigratingMachine {
+  /** Whether the state is the work of logged commands. The first outcome ends that. */
+  readonly hasCommands: boolean;
+  /** The index of the first outcome if commands were logged before it, and otherwise 0. */
+  readonly commandsEndIndex: Index;
+  /** The applied state. It is immutable, so each change gives another object. */
+  readonly state: unknown;
+  /** Returns the applied state as bytes, which are the same for equal states on all nodes. */
+  stateChunks(): Iterator<Uint8Array>;
 }
 
-/** A command without effect, which is logged in place of an unchecked one. */
-export interface Placeholder {
-  readonly command: Uint8Array;
-  /** What applying the placeholder returns. No client's command has this result. */
-  readonly storedResult: Uint8Array;
-  /** What the client is told instead. */
-  readonly reportedResult: Uint8Array;
-}
-
-export interface CommandNames extends OutcomeMachine {
+export interface CommandNames extends OutcomeMachine, MigratingMachine {
   /** The names that this node knows, in the short form that its heartbeat acknowledgements carry. */
   readonly announcement: string;
-  /** The names that this node knows, and that are not in use yet. */
-  readonly unused: readonly string[];
-  readonly placeholder: Placeholder;
-  /** Whether a name is in use, which means that the state is the work of logged commands. */
-  readonly hasCommands: boolean;
   /** Returns the name of a client's command, or the reason why the bytes are not a command. */
   nameOf(command: Uint8Array): { readonly name: string } | { readonly problem: string };
   /** Returns the name of the handler that runs `call`, or undefined if this node has none for it. */
   handlerOf(kind: "command" | "query", call: Uint8Array): string | undefined;
-  /** Begins a trial at the applied state, which the trial never changes. */
-  beginTrial(): CommandTrial;
   /** Returns a function that reports whether an announcement contains `name`. */
   matcher(name: string): (announcement: string) => boolean;
-  /** Whether the replicated state records that all members once knew `name`. */
-  isInUse(name: string): boolean;
-  /** Returns the command that makes the replicated state record that all members know `names`. */
-  encodeInUse(names: readonly string[]): Uint8Array;
 }
+
+/** Whether the log has produced the machine's state. Until then each node has what its own `initial` has returned. */
+export const hasReplicatedState = (machine: CommandNames): boolean => machine.hasOutcomes || machine.hasCommands;
 
 export interface NamedStateMachine extends StateMachine {
   /** Absent if the commands are only bytes. */

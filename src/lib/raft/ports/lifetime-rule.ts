@@ -8,9 +8,6 @@ export const LifetimeRule = { KEEP_TTL: 1, KEEP_LEASE: 2, KEEP_TTL_AND_LEASE: 3,
 
 export type LifetimeRule = (typeof LifetimeRule)[keyof typeof LifetimeRule];
 
-/** Below this feature level, a command is logged without its rule. */
-export const LIFETIME_RULE_LEVEL = 4;
-
 const RULES: readonly unknown[] = Object.values(LifetimeRule);
 
 export const isLifetimeRule = (value: unknown): value is LifetimeRule => RULES.includes(value);

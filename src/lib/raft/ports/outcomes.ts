@@ -4,9 +4,6 @@
  */
 import type { Index, Term } from "../core/types.ts";
 
-/** The feature level from which a typed state machine logs outcomes instead of commands. */
-export const OUTCOME_LEVEL = 4;
-
 /**
  * Names one outcome in the whole history of a cluster. A term has one leader, and that leader never repeats a serial,
  * not even that of an outcome which it has not logged after all.
@@ -46,15 +43,8 @@ export interface OutcomeRun {
 export interface OutcomeMachine {
   /** Whether the first outcome has been applied. */
   readonly hasOutcomes: boolean;
-  /** Whether the state holds an outcome or a part of one, so that its snapshot needs OUTCOME_LEVEL. */
-  readonly hasOutcomeData: boolean;
-  /** The index of the first outcome if commands were logged before it, and otherwise 0. */
-  readonly commandsEndIndex: Index;
   /** About the size of the state as JSON. It is known from the first outcome on. */
   readonly stateBytes: number;
-  /** The digest of the applied state, or null until `hashNextChunk` has gone through all of that state. */
-  readonly stateDigest: string | null;
-  hashNextChunk(): void;
   /** Returns the entries of the first outcome, which holds the whole applied state. */
   firstOutcome(term: Term): OutcomeEntries;
   /** Begins a run at the applied state. Call this only after the first outcome. */

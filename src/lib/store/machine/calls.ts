@@ -10,7 +10,6 @@
  */
 import { Immer } from "immer";
 import { reasonOf } from "../../errors.ts";
-import type { CommandResult } from "../../raft/ports/command-names.ts";
 import { type InputSchema, issuesText } from "./definition.ts";
 import { encodeMachineResult, RESULT_BYTES_MAX, type Rejection, type RejectionCause } from "./format.ts";
 import { hostErrorIn } from "./host-error.ts";
@@ -58,14 +57,10 @@ function refusingForeignImmer<T>(call: () => T): T {
   throw new ForeignImmer();
 }
 
-/**
- * Why a command runs: it is in the log, or it will be logged if it passes this trial, or its outcome will be logged.
- */
-export type Purpose = "replay" | "trial" | "outcome";
+/** Why a command runs: it is in the log, or its outcome will be logged. */
+type Purpose = "replay" | "outcome";
 
 const promised = (source: string): string => `the ${source} returned a promise, but it must be synchronous`;
-
-export const VALIDATOR_PROMISED = promised("validator");
 
 class Rejected extends Error {
   readonly why: RejectionCause;
@@ -78,7 +73,7 @@ class Rejected extends Error {
 
 /**
  * Runs a command, and returns the next state and the encoded result.
- * @throws the command's error, if that depends on the host, or if a trial fails in a way that a replay would not
+ * @throws the command's error, if that depends on the host
  */
 export function runMachineCommand(
   handler: Handler,
@@ -86,7 +81,7 @@ export function runMachineCommand(
   state: Json,
   input: unknown,
   purpose: Purpose,
-): CommandResult & { readonly state: Json } {
+): { readonly state: Json; readonly result: Uint8Array } {
   const immer = purpose === "replay" ? replayingImmer : checkingImmer;
   try {
     const validInput = schema === undefined ? input : validated(schema, input);
@@ -101,10 +96,7 @@ export function runMachineCommand(
   } catch (error) {
     const cause = hostErrorIn(error);
     if (cause !== null) throw cause;
-    if (purpose === "trial" && error instanceof ForeignImmer) throw error;
-    const rejection = rejectionOf(error);
-    const isUnchecked = rejection.cause === "async" && rejection.reason === VALIDATOR_PROMISED;
-    return { state, result: encodeMachineResult(rejection), isUnchecked };
+    return { state, result: encodeMachineResult(rejectionOf(error)) };
   }
 }
 

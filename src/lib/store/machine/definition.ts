@@ -69,8 +69,7 @@ const BRAND = Symbol.for("graft-ts.machine");
  * of a module, and pass that module as the option `stateMachine`.
  *
  * Handlers must be synchronous. A command changes `state` in place. If it throws, nothing is changed, and only that
- * call is rejected. Only the leader runs a command, and it logs the result and the change of the state. Below feature
- * level 4 every node runs the command, so its handler must then be deterministic and must not change.
+ * call is rejected. Only the leader runs a command, and it logs the result and the change of the state.
  * @throws GraftError INVALID_OPTION
  * @example
  * export default defineMachine({

@@ -5,8 +5,7 @@
  *     query     {"query": NAME, "input": VALUE}
  *     result    {"ok": true, "value": VALUE}           "value" may be absent
  *               {"ok": false, "cause": CAUSE, "reason": TEXT, "errorCode": TEXT}
- *     in use    {"inUse": [NAME, ...]}                 a command that only a leader makes
- *     rejected  {"rejected": "async"}                  likewise (`placeholder.ts`)
+ *     in use    {"inUse": [NAME, ...]}                 a command that a leader made below feature level 4
  *
  * Invariant: what counts as a command never changes. Otherwise nodes of two versions would apply one log differently.
  */
@@ -66,7 +65,7 @@ export const encodeCall = (kind: CallKind, name: string, input: unknown): Uint8A
  * Returns the reason for refusing bytes that are not a well-formed call. Sessions store this text, so it must be the
  * same in all versions.
  */
-export function malformedCall(kind: CallKind): Problem {
+function malformedCall(kind: CallKind): Problem {
   const form = `{"${kind}": NAME, "input": VALUE}, with a name of 1 to ${NAME_CHARACTERS_MAX} characters`;
   return { problem: `the cluster runs a typed state machine, and a ${kind} must be the JSON ${form}` };
 }
@@ -83,8 +82,6 @@ export function decodeCall(kind: CallKind, bytes: Uint8Array): MachineCall | Pro
   }
   return { name, input };
 }
-
-export const encodeInUse = (names: readonly string[]): Uint8Array => encode({ inUse: names });
 
 /** Returns the names in an "in use" command, or null if the bytes are anything else. */
 export function decodeInUse(bytes: Uint8Array): readonly string[] | null {

@@ -43,9 +43,8 @@ export interface MachineSnapshot {
   readonly chain: ChainSnapshot | null;
 }
 
-/** How a snapshot of any version begins, and how one of version 2 does. */
+/** How a snapshot of any version begins. */
 export const SNAPSHOT_START = '{"typedMachine":';
-export const CHAIN_SNAPSHOT_START = `${SNAPSHOT_START}2,`;
 
 /** A chunk ends with the first value that brings it to this size. */
 const CHUNK_CHARACTERS = 64 * 1024;

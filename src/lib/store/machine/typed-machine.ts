@@ -2,8 +2,8 @@
  * Runs a user's `MachineDefinition` behind the `StateMachine` interface, whose commands and results are bytes. This
  * file loads Immer, so other files import it with `import()`.
  *
- * From feature level 4 on, only the leader runs a command (`outcome-run.ts`), and every node applies its outcome
- * (`outcome-chain.ts`). Below that level the log holds the command, and every node runs it in `apply`.
+ * Only the leader runs a command (`outcome-run.ts`), and every node applies its outcome (`outcome-chain.ts`). `apply`
+ * runs the commands that a log from below feature level 4 holds (`raft/driver/migration`).
  *
  * Invariant: `apply` throws, and so stops the node, only for a well-formed command whose name this node does not
  * know, or which fails for a reason that depends on the host. Other nodes may execute that command, so skipping it
@@ -11,24 +11,16 @@
  */
 import { invalidOption, reasonOf } from "../../errors.ts";
 import type { Index, Term } from "../../raft/core/types.ts";
-import type { CommandNames, CommandResult, CommandTrial, NamedStateMachine } from "../../raft/ports/command-names.ts";
+import type { CommandNames, NamedStateMachine } from "../../raft/ports/command-names.ts";
 import type { OutcomeEntries, OutcomeId, OutcomeRun } from "../../raft/ports/outcomes.ts";
 import { announcementOf, hashOfName } from "./announcement.ts";
-import { type Handler, type Purpose, rejected, runMachineCommand, runQuery } from "./calls.ts";
+import { type Handler, rejected, runMachineCommand, runQuery } from "./calls.ts";
 import type { InputSchema, MachineDefinition } from "./definition.ts";
-import { type CallKind, decodeCall, decodeInUse, encodeInUse, encodeMachineResult, type Problem } from "./format.ts";
+import { type CallKind, decodeCall, decodeInUse, encodeMachineResult } from "./format.ts";
 import { canonicalJson, type Json } from "./json.ts";
 import { OutcomeChain } from "./outcome-chain.ts";
-import { ChainRun, firstOutcome } from "./outcome-run.ts";
-import { PLACEHOLDER } from "./placeholder.ts";
+import { ChainRun, firstOutcome, type RunCommand } from "./outcome-run.ts";
 import { readSnapshot, writeSnapshot } from "./snapshot.ts";
-import { IncrementalDigest } from "./state-digest.ts";
-
-/**
- * Unused arguments that fill 128 KiB of the stack while the leader tries a command before logging it. A command that
- * passes this trial thus has stack to spare when it is applied.
- */
-const STACK_RESERVE: readonly number[] = Array.from({ length: 16 * 1024 }, () => 0);
 
 const WAY_BACK =
   "Correct its handler or validator so that it finishes or throws an error of its own for this input, and start the node with the new module";
@@ -41,29 +33,26 @@ const hostFailure = (name: string, cause: unknown): string =>
 export class TypedMachine implements NamedStateMachine, CommandNames {
   readonly announcement: string;
   readonly hasCanonicalSnapshots = true;
-  readonly placeholder = PLACEHOLDER;
   readonly #commands: ReadonlyMap<string, Handler>;
   readonly #queries: ReadonlyMap<string, Handler>;
   readonly #schemas: ReadonlyMap<string, InputSchema>;
   readonly #hashes: ReadonlyMap<string, string>;
   #chain: OutcomeChain;
   #lastSerial = 0;
-  #digest: IncrementalDigest | null = null;
   /**
    * The command names that are *in use*: the log has shown that all members knew them. They are replicated state, and
    * may include names that this version of the definition no longer has. The first outcome empties the set.
    */
-  #inUse: ReadonlySet<string> = new Set();
-  #unused: readonly string[];
+  #inUse = new Set<string>();
 
   /** @throws whatever `initial` throws, and an Error if it does not return a JSON object or array */
   constructor({ initial, commands, queries, schemas }: MachineDefinition) {
     this.#commands = new Map(Object.entries(commands));
     this.#queries = new Map(Object.entries(queries));
     this.#schemas = new Map(Object.entries(schemas));
-    this.#unused = [...this.#commands.keys()];
-    this.#hashes = new Map(this.#unused.map((name) => [name, hashOfName(name)]));
-    this.announcement = announcementOf(this.#unused);
+    const names = [...this.#commands.keys()];
+    this.#hashes = new Map(names.map((name) => [name, hashOfName(name)]));
+    this.announcement = announcementOf(names);
     const state = initial();
     if (typeof state !== "object" || state === null) throw invalidOption("state", state, "an object or an array");
     this.#chain = new OutcomeChain(canonicalJson("state", state));
@@ -77,20 +66,12 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
     return this.#chain.state;
   }
 
-  get unused(): readonly string[] {
-    return this.#unused;
-  }
-
   get hasCommands(): boolean {
     return this.#inUse.size > 0;
   }
 
   get hasOutcomes(): boolean {
     return this.#chain.hasBegun;
-  }
-
-  get hasOutcomeData(): boolean {
-    return this.#chain.snapshot() !== null;
   }
 
   get commandsEndIndex(): Index {
@@ -101,13 +82,8 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
     return this.#chain.stateBytes;
   }
 
-  get stateDigest(): string | null {
-    return this.#digest?.state === this.state ? this.#digest.value : null;
-  }
-
-  hashNextChunk(): void {
-    if (this.#digest?.state !== this.state) this.#digest = new IncrementalDigest(this.state);
-    this.#digest.hashNextChunk();
+  stateChunks(): Iterator<Uint8Array> {
+    return writeSnapshot({ state: this.state, inUse: [], chain: null });
   }
 
   apply(command: Uint8Array): Uint8Array {
@@ -118,7 +94,7 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
     const handler = this.#commands.get(name);
     if (handler === undefined)
       throw new Error(`this node's state machine has no command ${JSON.stringify(name)}: deploy a version that has it`);
-    if (!this.#inUse.has(name)) this.#setInUse([...this.#inUse, name]);
+    this.#inUse.add(name);
     try {
       const { state, result } = runMachineCommand(handler, this.#schemas.get(name), this.state, input, "replay");
       this.#chain.state = state;
@@ -128,19 +104,10 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
     }
   }
 
-  beginTrial(): CommandTrial {
-    let { state } = this;
-    return (command) => {
-      const next = this.#run(state, command, "trial");
-      if ("state" in next) state = next.state;
-      return next;
-    };
-  }
-
   beginRun(): OutcomeRun {
     return new ChainRun(
       this.#chain,
-      (state, command) => this.#run(state, command, "outcome"),
+      (state, command) => this.#run(state, command),
       (term) => this.#nextId(term),
     );
   }
@@ -159,8 +126,7 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
 
   applyOutcome(outcome: Uint8Array, index: Index): Uint8Array {
     const result = this.#chain.apply(outcome, index);
-    if (this.hasCommands) this.#setInUse([]);
-    this.#digest = null;
+    if (this.hasCommands) this.#inUse.clear();
     return result;
   }
 
@@ -179,8 +145,7 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
   async restore(chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<void> {
     const { state, inUse, chain } = await readSnapshot(chunks, this.state);
     this.#chain = new OutcomeChain(state, chain);
-    this.#digest = null;
-    this.#setInUse(inUse);
+    this.#inUse = new Set(inUse);
   }
 
   nameOf(command: Uint8Array): ReturnType<CommandNames["nameOf"]> {
@@ -198,24 +163,15 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
     return (announcement) => announcement.includes(hash);
   }
 
-  isInUse(name: string): boolean {
-    return this.#inUse.has(name);
-  }
-
-  encodeInUse(names: readonly string[]): Uint8Array {
-    return encodeInUse(names);
-  }
-
   /** Runs a command that is not in the log. */
-  #run(state: Json, command: Uint8Array, purpose: Purpose): (CommandResult & { readonly state: Json }) | Problem {
+  #run(state: Json, command: Uint8Array): ReturnType<RunCommand> {
     const call = decodeCall("command", command);
     if ("problem" in call) return call;
     const { name, input } = call;
     const handler = this.#commands.get(name);
     if (handler === undefined) return { problem: `the state machine has no command ${JSON.stringify(name)}` };
-    const run = () => runMachineCommand(handler, this.#schemas.get(name), state, input, purpose);
     try {
-      return purpose === "trial" ? Reflect.apply(run, null, STACK_RESERVE) : run();
+      return runMachineCommand(handler, this.#schemas.get(name), state, input, "outcome");
     } catch (cause) {
       return { problem: hostFailure(name, cause) };
     }
@@ -226,16 +182,11 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
     return { term, serial: this.#lastSerial };
   }
 
-  /** Applies bytes that are not a call: the leader's list of names, its placeholder, or something malformed. */
+  /** Applies bytes that are not a call: a leader's record of the names in use, or something malformed. */
   #applyOther(command: Uint8Array, problem: string): Uint8Array {
     const names = decodeInUse(command);
     if (names === null) return rejected("malformed", problem);
-    this.#setInUse([...this.#inUse, ...names]);
+    for (const name of names) this.#inUse.add(name);
     return encodeMachineResult({ ok: true });
-  }
-
-  #setInUse(names: readonly string[]): void {
-    this.#inUse = new Set(names);
-    this.#unused = [...this.#commands.keys()].filter((name) => !this.#inUse.has(name));
   }
 }

@@ -249,7 +249,7 @@ describe("formation, step by step", () => {
     const { disk } = lab.at(0);
     if (disk.type !== "proposing") throw new Error("it has not proposed");
     const { clusterId, proposer } = disk.proposal;
-    const yes = { size: 2, leaseMs: 300, body: { type: "bound", clusterId, proposer } } as const;
+    const yes = { size: 2, leaseMs: 300, featureLevel: 4, body: { type: "bound", clusterId, proposer } } as const;
     for (const incarnation of ["n2-9", "n2-1"]) {
       lab.at(0).inbox = [{ ...yes, from: { id: "n2", incarnation } }];
       lab.do({ type: "deliver", to: 0, which: 0, keep: false });

@@ -54,8 +54,8 @@ test("verify and restore count the keys and leases of all namespaces, except the
   ]);
 });
 
-test("a restored cluster begins at feature level 3, even if the backup holds nothing that needs it", async () => {
-  expect((await restored(await backupAfter(() => {}))).featureLevel).toBe(3);
+test("a restored cluster begins at feature level 4, even if the backup holds nothing that needs it", async () => {
+  expect((await restored(await backupAfter(() => {}))).featureLevel).toBe(4);
 });
 
 test("after a restore, no lock is granted in any namespace, even a new one, until the old leases must have expired", async () => {
@@ -87,6 +87,6 @@ test("a rescue recovers a namespace whose creation is in the log but in no snaps
   const outcome = await rescueFolder(FOLDER, { confirm: true }, environmentOn(disk));
   expect(outcome).toMatchObject({ plan: { namespaces: 1 }, rescued: { namespaces: 1 } });
   const rescued = await startOn(disk);
-  expect(rescued.storage.recovered.formation?.configuration.featureLevel).toBe(3);
+  expect(rescued.storage.recovered.formation?.configuration.featureLevel).toBe(4);
   expect(rescued.replica.store.namespaces.get("shop")?.state.pausedMs).toBe(600_000);
 });

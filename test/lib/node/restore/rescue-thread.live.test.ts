@@ -7,6 +7,7 @@ import { type GraftError, rescue, startNode } from "../../../../src/index.ts";
 import { startBroker } from "../../../../src/lab/broker/server.ts";
 import { withLastRefusal } from "../../../support/last-refusal.ts";
 import { testFolder } from "../../../support/live-cluster.ts";
+import { type Call, writeOldFolders } from "../../store/machine/old-entries.ts";
 import definition from "./stack-machine.mjs";
 
 const MODULE = fileURLToPath(new URL("stack-machine.mjs", import.meta.url));
@@ -17,14 +18,16 @@ const FITS_A_WORKER = 250_000;
 const FITS_NO_THREAD = 2_000_000;
 const OVERFLOW = { code: "APPLY_FAILED", message: expect.stringContaining("Maximum call stack size exceeded") };
 
-/** Returns a data folder, and a function that starts a one-node cluster on it, at a level that logs commands. */
-async function cluster() {
+/** Returns a data folder whose old log holds `calls`, and a function that starts a one-node cluster on it. */
+async function cluster(...calls: Call[]) {
   const broker = await startBroker({ port: 0 });
   onTestFinished(() => broker.close());
-  const dataDir = join(await testFolder(), "n1");
+  const root = await testFolder();
+  const dataDir = join(root, "n1");
+  if (calls.length > 0) await writeOldFolders(root, "c", { n1: calls });
   const start = async (thread: "worker" | "same", stateMachine = MODULE) => {
     const place = { cluster: { name: "c", size: 1 }, nats: { servers: broker.url }, dataDir };
-    const node = await startNode({ ...place, thread, stateMachine, featureLevel: 3, logLevel: "silent" });
+    const node = await startNode({ ...place, thread, stateMachine, logLevel: "silent" });
     onTestFinished(() => node.close());
     const failed = new Promise<GraftError>((resolve) => node.on("error", resolve));
     return { node, failed, ...node.client.machine<typeof definition>() };
@@ -32,16 +35,8 @@ async function cluster() {
   return { dataDir, start };
 }
 
-async function clusterAfter(count: number) {
-  const { dataDir, start } = await cluster();
-  const { node, commands } = await start("worker");
-  await commands.spread(count);
-  await node.close();
-  return { dataDir, start };
-}
-
 test("a command that overflows the main thread's stack during a rescue is replayed successfully when the rescue runs in a worker thread", async () => {
-  const { dataDir, start } = await clusterAfter(FITS_A_WORKER);
+  const { dataDir, start } = await cluster(["spread", FITS_A_WORKER]);
   const files = readdirSync(dataDir);
   await expect(rescue(dataDir, { stateMachine: definition, confirm: true })).rejects.toMatchObject(OVERFLOW);
   expect(readdirSync(dataDir)).toEqual(files);
@@ -79,10 +74,7 @@ test.each([
 );
 
 test("a node that fails to replay a command names it in the error, and starts again once the command's handler is corrected", async () => {
-  const { start } = await cluster();
-  const { node, commands } = await start("worker");
-  await Promise.all([commands.spread(1), commands.pad(FITS_A_WORKER), commands.spread(1)]);
-  await node.close();
+  const { start } = await cluster(["spread", 1], ["pad", FITS_A_WORKER], ["spread", 1]);
   // The error may come from the start or just after it, depending on when the log is replayed.
   const replay = start("same").then(async (smaller) => {
     throw await smaller.failed.finally(() => smaller.node.close());
@@ -100,7 +92,7 @@ test("a node that fails to replay a command names it in the error, and starts ag
 });
 
 test("a rescue in a worker thread changes no file if it is not confirmed, the confirm callback throws, or the state machine module exits", async () => {
-  const { dataDir } = await clusterAfter(1);
+  const { dataDir } = await cluster(["spread", 1]);
   const files = readdirSync(dataDir);
   expect(await rescue(dataDir, { stateMachine: MODULE })).toMatchObject({ rescued: null });
 

@@ -40,7 +40,7 @@ describe("the restored cluster", () => {
     const { identity, formation, hardState, base } = storage.recovered;
     expect(formation).toMatchObject({
       clusterId: made.clusterId,
-      configuration: { voters: [{ id: "a", incarnation: identity.incarnation }], leaseMs: 300, featureLevel: 3 },
+      configuration: { voters: [{ id: "a", incarnation: identity.incarnation }], leaseMs: 300, featureLevel: 4 },
     });
     expect([supersedes(made.clusterId, OLD_ID), supersedes(OLD_ID, made.clusterId)]).toEqual([true, false]);
     expect([hardState.term, base]).toEqual([made.term, { term: made.term, index: made.index }]);

@@ -1,7 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { configurationIn } from "../../../../src/lib/raft/core/state.ts";
 import { FEATURE_LEVEL_FLOOR as FLOOR, featureLevelOf } from "../../../../src/lib/raft/core/types.ts";
-import { levelRefusal } from "../../../../src/lib/raft/driver/requests/level-refusal.ts";
 import type { ClientRequest } from "../../../../src/lib/raft/ports/client-listener.ts";
 import { follower, heartbeatAck, member, type Rig, readyLeader, settledLeader, statusOf, TIMING } from "./rig.ts";
 
@@ -12,8 +11,6 @@ const POSTPONED = statusOf({ featureLevel: FLOOR });
 const levelOf = (rig: Rig) => featureLevelOf(configurationIn(rig.state));
 
 const report = (rig: Rig, id: string, status: typeof NEW) => rig.receive(id, 1, { ...heartbeatAck(1), status });
-
-const refusalOfNext = (rig: Rig) => levelRefusal(rig.state, NEXT, rig.clock.nowMs());
 
 function commit(rig: Rig, index: number): void {
   rig.clock.settle();
@@ -31,7 +28,7 @@ async function raisingLeader() {
   return rig;
 }
 
-describe.each([1, 2])("a cluster at feature level %i", (featureLevel) => {
+describe.each([1, 2, 3])("a cluster at feature level %i", (featureLevel) => {
   test("is raised to the floor by its first leader although a member is absent, and no higher", async () => {
     const rig = await readyLeader({ featureLevel, preferences: NEW });
     commit(rig, 2);
@@ -54,10 +51,7 @@ describe.each([1, 2])("a cluster at feature level %i", (featureLevel) => {
     ["a plain command", command],
     ["a command for the store", { ...command, pipelining: { floor: 0, target: "store" } }],
     ["an extended command", { ...command, pipelining: { floor: 0, target: "extended" } }],
-    [
-      "a query of the store",
-      { type: "read", consistency: "stale", query: Uint8Array.of(0x52, 0), store: { waitMs: 0 } },
-    ],
+    ["a command with a lifetime rule", { ...command, pipelining: { floor: 0, target: "extended", lifetimeRule: 1 } }],
   ])(
     "tells a client to try again with %s until the raise is committed, however long that takes",
     async (_, request) => {
@@ -79,6 +73,23 @@ describe.each([1, 2])("a cluster at feature level %i", (featureLevel) => {
       expect(rig.request(request).answers).not.toMatchObject(tryAgain);
     },
   );
+});
+
+describe("a follower whose leader holds the cluster below the floor", () => {
+  const read = { type: "read", consistency: "stale", query: Uint8Array.of(0x52, 0), namespace: "shop" } as const;
+
+  test.each([
+    [2, [{ code: "NOT_LEADER" }]],
+    [3, []],
+  ])("admits a read in a namespace only from level 3 on (level %i)", async (featureLevel, expected) => {
+    const rig = await follower({ featureLevel, preferences: POSTPONED });
+    expect(rig.request(read).answers).toMatchObject(expected);
+  });
+
+  test("names the leader when it refuses a command", async () => {
+    const rig = await follower({ featureLevel: 3, preferences: POSTPONED });
+    expect(rig.propose("command").answers).toMatchObject([{ code: "NOT_LEADER", leader: "n2" }]);
+  });
 });
 
 describe("a feature level above the floor", () => {
@@ -126,28 +137,13 @@ describe("a feature level above the floor", () => {
     expect(levelOf(rig)).toBe(NEXT);
   });
 
-  test.each([
-    ["a member postpones it", NEW, POSTPONED, NEW, "n3"],
-    ["two members postpone it", NEW, POSTPONED, POSTPONED, "n2, n3"],
-    ["the leader postpones it", POSTPONED, NEW, NEW, "n1"],
-  ])(
-    "is not enabled if %s, so a request that needs it ends in FEATURE_NOT_ENABLED",
-    async (_, own, first, second, nodes) => {
-      const rig = await readyLeader({ preferences: own });
-      report(rig, "n3", first);
-      expect(refusalOfNext(rig)).toMatchObject({ code: "NOT_LEADER" });
-      report(rig, "n2", second);
-      expect(refusalOfNext(rig)).toMatchObject({ code: "FEATURE_NOT_ENABLED", nodes });
-    },
-  );
-
-  test("is not raised while a member stays silent, and the FEATURE_NOT_ENABLED error names that member", async () => {
+  test("is not raised while a member stays silent", async () => {
     const rig = await readyLeader({ preferences: NEW });
     for (let ms = 0; ms <= TIMING.electionTimeoutMaxMs; ms += TIMING.heartbeatMs) {
       rig.clock.pass(TIMING.heartbeatMs);
       rig.receive("n3", 1, { ...heartbeatAck(rig.sentOf("heartbeat").at(-1)?.body.round ?? 1), status: NEW });
     }
-    expect(refusalOfNext(rig)).toMatchObject({ code: "FEATURE_NOT_ENABLED", nodes: "n2" });
+    expect(levelOf(rig)).toBe(FLOOR);
   });
 
   test("is stamped on the leader's messages as soon as it is raised, so that nodes of older releases ignore them", async () => {
@@ -180,7 +176,7 @@ describe("a feature level above the floor", () => {
     rig.clock.settle();
     expect(configurationIn(rig.state).learners).toEqual([member("n3")]);
     expect(rig.logged.filter(({ level }) => level === "warn")).toEqual([
-      { level: "warn", message: expect.stringMatching(/^n2 cannot join: .* level 3, .* level 4/) },
+      { level: "warn", message: expect.stringMatching(/^n2 cannot join: .* level 4, .* level 5/) },
     ]);
   });
 });

@@ -26,7 +26,7 @@ function pass(rig: Rig, ms: number, ids: string[], leaseMs: number) {
  * which no follower has stored yet.
  */
 async function changing(from: number, to: number) {
-  const rig = await readyLeader({ leaseMs: from, preferences: { featureLevel: 3, leaseMs: to } });
+  const rig = await readyLeader({ leaseMs: from, preferences: { featureLevel: 4, leaseMs: to } });
   answer(rig, ["n2", "n3"], to, 1);
   expect(leaseOf(rig)).toEqual([from, to]);
   return rig;
@@ -54,7 +54,7 @@ describe("heartbeats", () => {
 
 describe("the duration of the leader's lease", () => {
   test("does not change while the voters are configured with different values of leaseMs", async () => {
-    const rig = await readyLeader({ leaseMs: 60, preferences: { featureLevel: 3, leaseMs: 90 } });
+    const rig = await readyLeader({ leaseMs: 60, preferences: { featureLevel: 4, leaseMs: 90 } });
     answer(rig, ["n2"], 90);
     answer(rig, ["n3"], 60);
     expect(leaseOf(rig)).toEqual([60, undefined]);

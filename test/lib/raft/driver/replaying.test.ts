@@ -35,7 +35,7 @@ describe("a member that has stored the whole log but is still applying (replayin
 
   test("is not promoted from learner to voter until it has finished the replay", async () => {
     const rig = await readyLeader();
-    rig.driver.admit(member("n4"), 3);
+    rig.driver.admit(member("n4"), 4);
     rig.clock.settle();
     rig.sync();
     rig.acknowledge("n2", 1, 2);

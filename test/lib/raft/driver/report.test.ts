@@ -24,7 +24,7 @@ test("a new node reports its identity and configuration, and no leader", async (
     voters: [member("n1"), member("n2"), member("n3")],
     outgoing: [],
     learners: [],
-    featureLevel: 3,
+    featureLevel: 4,
     leaseMs: 0,
     role: "follower",
     term: 0,

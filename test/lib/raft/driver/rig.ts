@@ -275,6 +275,12 @@ export class Rig {
     this.receive(from, term, { type: "appendAck", matchIndex });
   }
 
+  /** Lets a follower answer the latest heartbeat with its status. */
+  report(from: NodeId, status: Partial<FollowerStatus> = {}, matchIndex = 0): void {
+    const round = this.sentOf("heartbeat").at(-1)?.body.round ?? 1;
+    this.receive(from, this.state.term, { ...heartbeatAck(round, matchIndex), status: statusOf(status) });
+  }
+
   requestVote(from: NodeId, term: number): void {
     this.receive(from, term, { type: "voteRequest", last: LAST, transfer: false });
   }

@@ -10,7 +10,7 @@ const { electionTimeoutMinMs } = TIMING;
 const SLOW_MS = electionTimeoutMinMs + 1;
 
 async function leader(options: RigOptions = {}) {
-  const rig = await readyLeader({ size: 1, featureLevel: 3, ...options });
+  const rig = await readyLeader({ size: 1, ...options });
   const submit = (request: Parameters<Rig["request"]>[0]): number => {
     const { answers } = rig.request(request);
     do rig.clock.settle();
@@ -34,13 +34,10 @@ async function typedLeader() {
   return { ...node, machine, query };
 }
 
-test("a slow typed command is reported for its trial and its execution, by name and without its input", async () => {
+test("a slow typed command is reported for its trial, by name and without its input", async () => {
   const { propose, warnings } = await typedLeader();
-  const index = propose(encodeCall("command", "order", { ms: 150, pin: "secret" }));
-  expect(warnings()).toEqual([
-    { method: "trial", handler: "order", tookMs: 150, electionTimeoutMinMs },
-    { method: "apply", handler: "order", index, tookMs: 150, electionTimeoutMinMs },
-  ]);
+  propose(encodeCall("command", "order", { ms: 150, pin: "secret" }));
+  expect(warnings()).toEqual([{ method: "trial", handler: "order", tookMs: 150, electionTimeoutMinMs }]);
 });
 
 test("a typed query is reported only if it takes longer than the shortest election timeout", async () => {

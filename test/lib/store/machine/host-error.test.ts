@@ -5,7 +5,6 @@
 import { readFileSync } from "node:fs";
 import { runInNewContext } from "node:vm";
 import { expect, test } from "vitest";
-import { checkDeterminism } from "../../../../src/lib/store/machine/check-determinism.ts";
 import { defineMachine } from "../../../../src/lib/store/machine/definition.ts";
 import { local, rejected } from "./local-machine.ts";
 
@@ -87,12 +86,4 @@ test("a command that nests the state 100,000 levels deep is rejected as not JSON
 
 test("a query that overflows the stack is rejected", async () => {
   await expect(running(recurse).queries.run()).rejects.toMatchObject(rejected("threw", OVERFLOW));
-});
-
-test("checkDeterminism fails with APPLY_FAILED at a command that overflows the stack", async () => {
-  const definition = defineMachine({ initial: () => ({}), commands: { pass: () => 1, recurse } });
-  await expect(checkDeterminism(definition, [["pass"], ["recurse"]])).rejects.toMatchObject({
-    code: "APPLY_FAILED",
-    values: { index: 1, reason: expect.stringContaining(OVERFLOW) },
-  });
 });

@@ -5,6 +5,7 @@ import { RESULT_BYTES_MAX } from "../../../../src/lib/store/machine/format.ts";
 import { DEPTH_MAX, STRING_CHARACTERS_MAX } from "../../../../src/lib/store/machine/json.ts";
 import { TypedMachine } from "../../../../src/lib/store/machine/typed-machine.ts";
 import { local, nested, rejected } from "./local-machine.ts";
+import { encodeInUse, PLACEHOLDER } from "./old-entries.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: the tests put anything into the state
 type Loose = Record<string, any>;
@@ -226,9 +227,16 @@ test("the state machine remembers which command names the cluster has used, also
   const definition = defineMachine({ initial: () => ({}), commands: { a() {}, b() {}, c() {} } });
   const { commands, machine } = local(definition);
   await commands.a();
-  machine.apply(machine.encodeInUse(["b", "retired"]));
+  machine.apply(encodeInUse(["b", "retired"]));
   const restored = new TypedMachine(definition);
   await restored.restore(machine.snapshot());
-  for (const each of [machine, restored])
-    expect([each.unused, ["a", "b", "c"].map((name) => each.isInUse(name))]).toEqual([["c"], [true, true, false]]);
+  for (const each of [machine, restored]) expect(String([...each.snapshot()][0])).toContain('["a","b","retired"]');
+});
+
+test("the placeholder in an old log changes nothing, and gives the same result as in earlier releases", () => {
+  const { machine } = local(defineMachine({ initial: () => ({ n: 0 }), commands: { add: (state) => ++state.n } }));
+  const form = '{"command": NAME, "input": VALUE}, with a name of 1 to 128 characters';
+  const reason = `the cluster runs a typed state machine, and a command must be the JSON ${form}`;
+  const result = Buffer.from(machine.apply(PLACEHOLDER)).toString();
+  expect([result, machine.state]).toEqual([JSON.stringify({ ok: false, cause: "malformed", reason }), { n: 0 }]);
 });

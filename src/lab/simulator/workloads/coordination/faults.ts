@@ -20,7 +20,7 @@ export interface ClientFaultTarget {
   has(activity: typeof member): boolean;
 }
 
-export function clientFaults(tools: FaultTools, workload: ClientFaultTarget, mayEvict: boolean): FaultTable {
+export function clientFaults(tools: FaultTools, workload: ClientFaultTarget): FaultTable {
   const { rng, loop } = tools;
   const { namespace, operator } = workload;
   const isDeletable = namespace !== DEFAULT_NAMESPACE;
@@ -132,7 +132,7 @@ export function clientFaults(tools: FaultTools, workload: ClientFaultTarget, may
     delayClient: onVictim(delay),
     disconnectClient: onVictim(({ link }, forMs) => link.lose(rng.scaled(0.1, forMs), forMs)),
     clogClient: onVictim(({ link }, forMs) => link.clog(forMs)),
-    ...(mayEvict ? { evictClient: onVictim(evict) } : {}),
+    evictClient: onVictim(evict),
     ...(isDeletable ? { recreateNamespace: () => (operator.recreate() ? namespace : null) } : {}),
     ...(workload.has(member) ? { cutClientTwice: onVictim(cutTwice) } : {}),
     ...(workload.has(runOnce) ? { deafenAtCompletion } : {}),

@@ -1,14 +1,10 @@
 /** The activity that changes keys with `update` and `increment`, and checks what becomes of their lifetimes. */
-import { LIFETIME_RULE_LEVEL } from "../../../../lib/raft/ports/lifetime-rule.ts";
 import type { CreateActivity } from "../../../workload/activity.ts";
 import type { SimulatedActivityDeps } from "./process.ts";
 
 export const LIFETIME_PREFIX = "lifetime/";
 
-/**
- * Puts a key of its own with or without a TTL and a lease, and changes it once. Below feature level 4 it only makes the
- * calls, so that they meet the raise of the level.
- */
+/** Puts a key of its own with or without a TTL and a lease, and changes it once. */
 export const changingLifetimes: CreateActivity<SimulatedActivityDeps> = (deps) => ({
   async step() {
     const { process, report } = deps;
@@ -21,7 +17,6 @@ export const changingLifetimes: CreateActivity<SimulatedActivityDeps> = (deps) =
     // The key may end at any moment. The sum shows that it has not, and no value is written twice if it has.
     const first = 1 + rng.below(2 ** 30);
     const added = 1 + rng.below(2 ** 30);
-    const levelBefore = deps.featureLevel();
     // The client may write such a key again after its lease has ended, and the checkers must know that.
     if (given.ephemeral && given.ttlMs === undefined)
       deps.record({ type: "put", atMs: deps.nowMs(), key, value: String(first), isEphemeral: true });
@@ -30,7 +25,6 @@ export const changingLifetimes: CreateActivity<SimulatedActivityDeps> = (deps) =
     else await kv.update(key, (entry) => String((entry?.json<number>() ?? 0) + added));
     const entry = await kv.getWithTtl(key, "linearizable");
     if (entry === null || Buffer.from(entry.value).toString() !== String(first + added)) return true;
-    if (Math.min(levelBefore, deps.featureLevel()) < LIFETIME_RULE_LEVEL) return true;
     const expected = lifetimeText(given.ttlMs !== undefined || (isIncrement && !given.ephemeral), given.ephemeral);
     const found = lifetimeText((entry.ttlMs ?? 0) > 0, entry.ephemeral === true);
     if (found !== expected)

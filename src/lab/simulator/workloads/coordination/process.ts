@@ -29,8 +29,6 @@ export interface ProcessDeps {
 export interface SimulatedActivityDeps extends ActivityDeps {
   readonly process: ClientProcess;
   readonly store: StoreRecorder;
-  /** Returns the feature level that the cluster has committed. */
-  readonly featureLevel: () => number;
 }
 
 export class ClientProcess extends SimulatedProcess implements WorkloadProcess {

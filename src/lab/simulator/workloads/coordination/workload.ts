@@ -6,7 +6,6 @@
  * may remain and every watcher must catch up. At last the clients close, and no lease may remain.
  */
 
-import { FEATURE_LEVEL_MAX, featureLevelOf } from "../../../../lib/raft/core/types.ts";
 import { DEFAULT_NAMESPACE } from "../../../../lib/raft/ports/store.ts";
 import type { CoordinationEvent } from "../../../checkers/coordination/events.ts";
 import { type Activity, type CreateActivity, GIVEN_UP, repeatActivity } from "../../../workload/activity.ts";
@@ -117,7 +116,7 @@ export class CoordinationWorkload implements Workload {
   }
 
   faults(tools: FaultTools): FaultTable {
-    return clientFaults(tools, this, this.#deps.setup.featureLevel === FEATURE_LEVEL_MAX);
+    return clientFaults(tools, this);
   }
 
   onBackup(): () => void {
@@ -176,7 +175,6 @@ export class CoordinationWorkload implements Workload {
     const deps: SimulatedActivityDeps = {
       process,
       store: evidence.store,
-      featureLevel: () => featureLevelOf(environment.cluster.configuration()),
       prefix: "",
       ttlMs,
       calm: calm.signal,

@@ -12,7 +12,7 @@
  * - Commands on allowances may fill the window, but they cannot starve the queue: one queued command may always be in
  *   the log too.
  */
-import { BATCHED_PATH, type Flight, FlowWindow } from "../../../platform/flow-window.ts";
+
 import { freeIfLarge } from "../../../platform/large-buffers.ts";
 import { FairBudget } from "../../../raft/driver/requests/fair-budget.ts";
 import {
@@ -24,6 +24,7 @@ import {
   type Respond,
 } from "../../../raft/ports/client-listener.ts";
 import type { Clock, Timer } from "../../../raft/ports/clock.ts";
+import { BATCHED_PATH, type Flight, FlowWindow } from "../../../raft/ports/flow-window.ts";
 import { copyOf } from "../../../wire/protobuf.ts";
 import type { ClientAccount } from "./client-accounts.ts";
 import { CommandCopies } from "./command-copies.ts";

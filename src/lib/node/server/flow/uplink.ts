@@ -1,7 +1,7 @@
 /**
  * Measures how many bytes of a node's answers are still on their way to the NATS server. Heartbeats use the same
  * connection and wait behind those bytes, so further answers are built only while the window
- * (`platform/flow-window.ts`) has room.
+ * (`raft/ports/flow-window.ts`) has room.
  *
  * The server answers a ping when it has read everything before the ping. A ping after some answers therefore
  * acknowledges them.
@@ -11,8 +11,8 @@
  */
 
 import type { NatsLink } from "../../../nats/link.ts";
-import { FlowWindow } from "../../../platform/flow-window.ts";
 import type { Clock } from "../../../raft/ports/clock.ts";
+import { FlowWindow } from "../../../raft/ports/flow-window.ts";
 
 /**
  * The options of the window. The server answers pings at once, so a low gain fills the link. More would only delay

@@ -4,7 +4,7 @@ import type { Divergence } from "../../../raft/ports/divergence.ts";
 import type { Alarm } from "../../operator/node-status.ts";
 
 const CAUSES =
-  "The usual causes are a node that was started without its state machine (stateMachine or --state-machine), and a state machine of bytes (or a typed one below feature level 4) that a deployment has changed or that is not deterministic";
+  "The usual causes are a node that was started without its state machine (stateMachine or --state-machine), and a state machine of bytes that a deployment has changed or that is not deterministic";
 
 export function divergenceAlarm(divergence: Divergence): Alarm {
   const { node, kind, index, differsFrom, isOutvoted } = divergence;

@@ -5,7 +5,7 @@
  */
 import type { Index } from "../../../raft/core/types.ts";
 import { CheckedStateMachine, type SnapshotStream } from "../../../raft/driver/apply/checked-state-machine.ts";
-import type { NamedStateMachine } from "../../../raft/ports/command-names.ts";
+import { hasReplicatedState, type NamedStateMachine } from "../../../raft/ports/command-names.ts";
 import type { StatePart } from "../../../raft/ports/divergence.ts";
 import type { SnapshotStore } from "../../../raft/ports/snapshots.ts";
 import type { Store } from "../../../store/store.ts";
@@ -41,8 +41,7 @@ export function comparedState(
     return { isWrittenInChunks: true, isBusy, capture: () => [captureStore()], bytes: () => store.footprint().bytes };
   // Only a typed state machine has command names. Its snapshots are written by this library, a chunk at a time.
   const isTypedMachine = own.commandNames !== undefined;
-  // Until the log has shaped the state of a typed machine, each node has what its own `initial` has returned.
-  const isShared = (): boolean => own.commandNames?.hasOutcomes !== false || own.commandNames.hasCommands;
+  const isShared = (): boolean => own.commandNames === undefined || hasReplicatedState(own.commandNames);
   return {
     isWrittenInChunks: isTypedMachine,
     isBusy,

@@ -7,7 +7,8 @@
  * configuration with that level.
  *
  * Every member counts as agreeing to FEATURE_LEVEL_FLOOR, even if it is absent. A cluster is below that level only from
- * its formation, or from the start on an old data folder, until its first leader has committed the raise.
+ * its formation, or from the start on an old data folder, until its first leader has committed the raise. A leader of
+ * the previous release may hold it at level 3, and this node then follows that leader.
  *
  * Invariant: a node never stores or applies anything from a level that it does not understand, even if an old version
  * is started again after it has reported a higher level. Two more rules keep this. A leader marks its messages with the
@@ -30,7 +31,7 @@ import { configurationIn, type Leader, type ServerState } from "../state.ts";
 import { type Configuration, FEATURE_LEVEL_FLOOR, featureLevelOf } from "../types.ts";
 
 /** Returns the highest level that the leader may assume a member to understand. */
-export const agreedLevelOf = ({ status }: Progress): number => Math.max(FEATURE_LEVEL_FLOOR, status?.featureLevel ?? 0);
+const agreedLevelOf = ({ status }: Progress): number => Math.max(FEATURE_LEVEL_FLOOR, status?.featureLevel ?? 0);
 
 /** Returns the configuration that raises the feature level, or null if the members do not all agree to a higher one. */
 export function raiseFeatureLevel(state: ServerState, leader: Leader): Configuration | null {
@@ -47,25 +48,6 @@ export function raiseFeatureLevel(state: ServerState, leader: Leader): Configura
  */
 export const enabledFeatureLevel = (state: ServerState): number =>
   Math.min(featureLevelOf(configurationAt(state.log, state.commitIndex)), featureLevelOf(configurationIn(state)));
-
-/** A new leader waits up to `waitMs` for members that have not responded. Until then it does not know their levels. */
-export const awaitsFirstResponses = (leader: Leader, nowMs: number, waitMs: number): boolean =>
-  nowMs - leader.electedAtMs < waitMs && [...leader.progress.values()].some(({ answeredRound }) => answeredRound === 0);
-
-/**
- * Returns true if `level` will probably be enabled in a moment: the raise is in the log, or no
- * member is known to object.
- */
-export function isFeatureLevelImminent(state: ServerState, level: number, nowMs: number, waitMs: number): boolean {
-  const { role, preferences } = state;
-  if (featureLevelOf(configurationIn(state)) >= level) return true;
-  if (preferences.featureLevel < level) return false;
-  if (role.name !== "leader") return true;
-  const isWaiting = awaitsFirstResponses(role, nowMs, waitMs);
-  return [...role.progress.values()].every(
-    (progress) => agreedLevelOf(progress) >= level || (isWaiting && progress.answeredRound === 0),
-  );
-}
 
 /**
  * The messages that carry a leader's log or keep up its leadership. Votes and acknowledgements stay unmarked, so that a

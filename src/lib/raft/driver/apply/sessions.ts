@@ -12,9 +12,9 @@
  * A registration entry holds the client's id. At feature level 1 it holds none, and its index serves as the id (see
  * `client-ids.ts`).
  *
- * Until a typed state machine has started (`machine-start.ts`), a node with its module has the same state and writes
- * the same snapshots as a node without. A node without the module stops at the start, so it never holds a state that
- * lacks the machine's.
+ * Until a typed state machine has started (`migration/machine-start.ts`), a node with its module has the same state and
+ * writes the same snapshots as a node without. A node without the module stops at the start, so it never holds a state
+ * that lacks the machine's.
  *
  * `session.ts` holds the rules of one session, and `session-table.ts` those of their expiry.
  */
@@ -22,7 +22,7 @@ import { GraftError, reasonError } from "../../../errors.ts";
 import type { Entry } from "../../core/entry.ts";
 import type { Index } from "../../core/types.ts";
 import { type ClientRequest, type ClientResponse, failureResponse } from "../../ports/client-listener.ts";
-import type { CommandNames, NamedStateMachine } from "../../ports/command-names.ts";
+import { type CommandNames, hasReplicatedState, type NamedStateMachine } from "../../ports/command-names.ts";
 import {
   DEFAULT_NAMESPACE,
   isKvFormat,
@@ -32,9 +32,9 @@ import {
   type StoreBacklog,
   unknownNamespace,
 } from "../../ports/store.ts";
+import { EarlyCommands, isMachineRecord, looksTyped } from "../migration/machine-start.ts";
 import { CheckedStateMachine, type SnapshotStream } from "./checked-state-machine.ts";
 import { type CommandEnvelope, decodeEnvelope, type OutcomeEnvelope } from "./envelope.ts";
-import { EarlyCommands, isMachineRecord, looksTyped } from "./machine-start.ts";
 import { Session } from "./session.ts";
 import { SessionTable } from "./session-table.ts";
 import { encodeSessions, encodeStore, SectionReader, type SnapshotVersion } from "./snapshot-sections.ts";
@@ -199,7 +199,7 @@ export class Sessions {
     const start = await reader.peek();
     const isOfMachine = !this.servesKeys || (start !== null && (version > 1 || looksTyped(start)));
     // Such a snapshot comes from a node of an older release that was started without the module.
-    if (!isOfMachine && (this.#typed?.hasCommands || this.#typed?.hasOutcomes)) throw unrestorable(LACKS_MACHINE);
+    if (!isOfMachine && this.#typed !== null && hasReplicatedState(this.#typed)) throw unrestorable(LACKS_MACHINE);
     this.#started = isOfMachine ? this.#own : null;
     this.#hasKeys = !isOfMachine && version === 1;
     if (isOfMachine && this.#started === null) throw unrestorable(`it holds the data of a state machine, ${NO_MODULE}`);

@@ -1,17 +1,13 @@
 /**
- * Runs each command of a typed state machine on the leader, just before it is appended. From feature level 4 on, this
- * trial is the command's only run, and the leader logs its outcome. Below that level it logs the command, and the trial
- * only keeps out a command that would overflow the stack of every node, and again after each restart.
+ * Runs each command of a typed state machine on the leader, just before its outcome is appended. This run is a *trial*.
  *
  * A trial runs on the state at the end of the log (`log-forecast.ts`). Whenever the log may go another way, that state
  * is discarded, and typed commands wait until the last typed entry is applied. The applied state is then the right one.
  *
  * Invariants:
- * - A client's typed command is logged only after it has passed its trial. Only a slow trial may have
- *   run on an earlier state.
- * - No command is logged once outcomes are needed, and no other outcome before the first one has been applied.
+ * - No other outcome is logged before the first one has been applied.
  * - No other outcome comes between the parts of a large one.
- * - When both are slow, trials and applying take turns, so heartbeats wait for only one run of a handler.
+ * - When both are slow, trials and applying take turns, so heartbeats wait for only one of them.
  * - A trial never changes the replicated state.
  * - The commands of one session keep their order. Other sessions' commands for the store never wait here.
  */
@@ -19,12 +15,12 @@ import { entryBytes } from "../../core/entry.ts";
 import type { Proposal } from "../../core/event.ts";
 import { lastPosition, slice } from "../../core/log.ts";
 import { UNCOMMITTED_BYTES_MAX, UNCOMMITTED_ENTRIES_MAX } from "../../core/propose.ts";
-import type { ServerState } from "../../core/state.ts";
+import type { Leader, ServerState } from "../../core/state.ts";
 import type { Index } from "../../core/types.ts";
 import { type ClientResponse, failureResponse, type Respond } from "../../ports/client-listener.ts";
 import type { Clock } from "../../ports/clock.ts";
-import type { CommandNames, CommandTrial } from "../../ports/command-names.ts";
-import type { OutcomeEntries, OutcomeRun } from "../../ports/outcomes.ts";
+import type { CommandNames } from "../../ports/command-names.ts";
+import type { OutcomeEntries } from "../../ports/outcomes.ts";
 import { type CommandEnvelope, decodeEnvelope, encodeEnvelope, encodeOutcomeEnvelope } from "../apply/envelope.ts";
 import { NOT_NEXT, SESSION_EXPIRED, type Sessions } from "../apply/sessions.ts";
 import type { StateMachineHost } from "../apply/state-machine-host.ts";
@@ -32,20 +28,23 @@ import type { SlowCalls } from "../slow-calls.ts";
 import type { CommandGate } from "./command-gate.ts";
 import { LargeOutcome, type OutcomeRequest } from "./large-outcome.ts";
 import { commandIn, isForStateMachine, LogForecast, type ProposeRequest } from "./log-forecast.ts";
+import { OutcomeWindow } from "./outcome-window.ts";
 import type { PendingProposals } from "./pending-proposals.ts";
 import { SlowOutcomes } from "./slow-outcomes.ts";
-import type { StateComparison } from "./state-comparison.ts";
 import { TrialOrder } from "./trial-order.ts";
 
 /** Trials run for about this long in one turn of the event loop. */
 const SLICE_MS = 10;
 
-const VERDICTS_KEPT = 256;
+const REFUSALS_KEPT = 256;
 
 const UNCONFIRMED = failureResponse("NOT_LEADER", "the log has changed since the command was checked: try again");
 
 /** Stands for the command of the first outcome, which no client has sent. */
 const NO_COMMAND: ProposeRequest = { type: "propose", clientId: 0, sequence: 0, command: new Uint8Array() };
+
+/** After the first outcome, every node rejects a logged command without reading it. */
+const NO_EFFECT: ProposeRequest = { ...NO_COMMAND, command: new TextEncoder().encode("{}") };
 
 const keyOf = ({ clientId, sequence }: ProposeRequest): string => `${clientId} ${sequence}`;
 
@@ -58,17 +57,17 @@ interface TrialDeps {
   readonly sessions: Sessions;
   readonly slowCalls: SlowCalls | null;
   readonly gate: CommandGate;
-  readonly comparison: StateComparison;
   readonly isDiskFull: () => boolean;
 }
 
 export class CommandTrials {
   readonly #deps: TrialDeps;
   /**
-   * By client id and sequence. Without these, each retry of a slow command would block the leader
-   * again, and might depose it.
+   * The refusals of commands whose trials have failed, by client id and sequence. Without these, each retry of a slow
+   * command would block the leader again, and might depose it.
    */
-  readonly #verdicts = new Map<string, ClientResponse | "passed">();
+  readonly #refusals = new Map<string, ClientResponse>();
+  readonly #window: OutcomeWindow;
   readonly #order = new TrialOrder();
   readonly #slowOutcomes: SlowOutcomes;
   #forecast: LogForecast | null = null;
@@ -85,23 +84,22 @@ export class CommandTrials {
 
   constructor(deps: TrialDeps) {
     this.#deps = deps;
+    this.#window = new OutcomeWindow(deps);
     this.#slowOutcomes = new SlowOutcomes(deps.state.timing);
   }
 
-  /**
-   * Whether typed commands must wait for entries to be applied. A new leader has tried none of the
-   * entries before its no-op.
-   */
+  /** Whether typed commands must wait. A new leader has tried none of the entries before its no-op. */
   get isWaiting(): boolean {
-    const { state, host } = this.#deps;
+    const { state, host, names, gate } = this.#deps;
     if (state.role.name !== "leader") return false;
-    if (this.#large !== null || this.#lacksFirstOutcome) return true;
-    return host.appliedIndex < state.role.firstIndex || (this.#forecast?.isUsable !== true && !this.#isCaughtUp);
+    if (this.#large !== null || !names.hasOutcomes) return true;
+    if (host.appliedIndex < state.role.firstIndex || !gate.hasAnnouncements(state.role)) return true;
+    return (this.#forecast?.isUsable !== true && !this.#isCaughtUp) || !this.#window.hasRoom;
   }
 
   /** Whether `take` has entries to return even if no proposal waits. */
   get hasOwnEntries(): boolean {
-    return (this.#large?.hasRoom ?? this.#isFirstOutcomeDue) && this.#logHasRoom;
+    return (this.#large !== null || this.#isFirstOutcomeDue) && this.#logHasRoom && this.#window.hasRoom;
   }
 
   /** Call this after `beginTurn` of the host. */
@@ -119,7 +117,6 @@ export class CommandTrials {
     this.#typedIndex = Math.min(this.#typedIndex, lastPosition(log).index);
     if (role.name !== "leader" || this.#isCaughtUp) this.#forecast = null;
     this.#dropLostOutcome();
-    this.#deps.comparison.poll(this.#typedIndex);
     this.#slowOutcomes.forget(({ clientId, sequence }) => this.#deps.sessions.outcomeOf(clientId, sequence) !== null);
   }
 
@@ -127,8 +124,9 @@ export class CommandTrials {
    * Returns the proposals that the leader must append at once. Those that cannot be decided yet stay in
    * `waiting`, oldest first.
    */
-  take(waiting: Proposal[]): Proposal[] {
-    const { clock, host, requests } = this.#deps;
+  take(leader: Leader, waiting: Proposal[]): Proposal[] {
+    const { clock, host, requests, gate } = this.#deps;
+    const startRefusal = gate.startRefusal(leader);
     const yields = !this.#hasTurn && host.needsTurn;
     const endsMs = clock.nowMs() + SLICE_MS;
     const heldClients = new Set<number>();
@@ -142,11 +140,13 @@ export class CommandTrials {
       if (requests.openSinceMs(proposal.requestId) === null) continue;
       const command = commandIn(envelope);
       if (command === null || !(isForStateMachine(command) || isHeld(command))) this.#pass(proposal, envelope);
+      else if (startRefusal !== null && isForStateMachine(command))
+        requests.refuse(proposal.requestId, host.outcomeOf(command) ?? startRefusal);
       else if (isTurnOver || yields || this.isWaiting) {
         waiting.push(proposal);
         if (command.clientId !== 0) heldClients.add(command.clientId);
       } else {
-        this.#decide(proposal, command);
+        this.#decide(leader, proposal, command);
         isTurnOver = clock.nowMs() >= endsMs;
       }
     }
@@ -173,27 +173,15 @@ export class CommandTrials {
     return false;
   }
 
-  /** Wraps the `respond` of a typed command, so that the client learns why a placeholder took the command's place. */
-  explaining(respond: Respond): Respond {
-    const { storedResult, reportedResult } = this.#deps.names.placeholder;
-    return (response) => {
-      const isPlaceholder = response.type === "ok" && Buffer.compare(response.result, storedResult) === 0;
-      respond(isPlaceholder ? { ...response, result: reportedResult } : response);
-    };
-  }
-
   get #isCaughtUp(): boolean {
     return this.#deps.host.appliedIndex >= this.#typedIndex;
   }
 
-  get #lacksFirstOutcome(): boolean {
-    return !this.#deps.names.hasOutcomes && this.#deps.gate.needsOutcomes;
-  }
-
+  /** A first outcome that is logged and not yet applied may still take effect. */
   get #isFirstOutcomeDue(): boolean {
-    const { state, gate, comparison } = this.#deps;
-    if (state.role.name !== "leader" || !this.#lacksFirstOutcome) return false;
-    return gate.allHaveMachine(state.role) && comparison.mayLogState(state.role, this.#typedIndex);
+    const { state, names, gate } = this.#deps;
+    if (state.role.name !== "leader" || names.hasOutcomes) return false;
+    return this.#isCaughtUp && gate.mayLogFirstOutcome(state.role);
   }
 
   /** Whether the core would accept one more entry after those that have passed. */
@@ -227,7 +215,10 @@ export class CommandTrials {
       if (next instanceof Uint8Array) {
         this.#large = null;
         this.#passOutcome(request, next);
-      } else this.#passed.push(next);
+      } else {
+        this.#passed.push(next);
+        this.#count(next, request.command.clientId, 0);
+      }
       if (clock.nowMs() >= endsMs) return;
     }
   }
@@ -240,11 +231,11 @@ export class CommandTrials {
     this.#forecast = null;
   }
 
-  #decide(proposal: Proposal, command: ProposeRequest): void {
-    const { host, names, requests, sessions } = this.#deps;
-    const known = host.outcomeOf(command) ?? this.#verdicts.get(keyOf(command));
-    if (known === "passed" && !names.hasOutcomes) return this.#passUntried(proposal);
-    if (known !== "passed" && known !== undefined) return requests.refuse(proposal.requestId, known);
+  #decide(leader: Leader, proposal: Proposal, command: ProposeRequest): void {
+    const { host, gate, requests, sessions } = this.#deps;
+    const known =
+      host.outcomeOf(command) ?? this.#refusals.get(keyOf(command)) ?? gate.lateRefusal(leader, command.command);
+    if (known !== null) return requests.refuse(proposal.requestId, known);
     if (this.#forecast === null || this.#isCaughtUp) this.#forecast = this.#newForecast();
     if (this.#forecast.isNext(command)) return this.#try(proposal, command, this.#forecast);
     // The client sends this command again once an earlier one is answered, so the refusal needs no confirmation.
@@ -257,54 +248,48 @@ export class CommandTrials {
   }
 
   #try(proposal: Proposal, command: ProposeRequest, forecast: LogForecast): void {
-    const { machine } = forecast;
-    if (typeof machine === "function") this.#tryCommand(proposal, command, forecast, machine);
-    else this.#runForOutcome(proposal, command, forecast, machine);
-  }
-
-  #runForOutcome(proposal: Proposal, command: ProposeRequest, forecast: LogForecast, run: OutcomeRun): void {
-    const { names, state } = this.#deps;
+    const { clock, names, slowCalls, state } = this.#deps;
+    const { run } = forecast;
     let outcome = this.#slowOutcomes.recall(command, run);
     if (outcome === null) {
-      const { value, tookMs, isSlow } = this.#timed(command, () => run.run(command.command));
-      if ("problem" in value) return this.#refuseFailed(proposal, command, forecast, value.problem, isSlow);
+      const startMs = clock.nowMs();
+      const tried = run.run(command.command);
+      const tookMs = clock.nowMs() - startMs;
+      this.#order.charge(command.clientId, startMs, startMs + tookMs);
+      slowCalls?.tried(command.command, tookMs);
+      // A slow trial may cost this node its leadership, and each successor too, so its entry may never commit.
+      const isSlow = tookMs > state.timing.heartbeatMs;
+      if ("problem" in tried) return this.#refuseFailed(proposal, command, forecast, tried.problem, isSlow);
       if (isSlow)
-        this.#slowOutcomes.remember(command, value, names.handlerOf("command", command.command) ?? "", tookMs);
-      outcome = value;
+        this.#slowOutcomes.remember(command, tried, names.handlerOf("command", command.command) ?? "", tookMs);
+      outcome = tried;
     }
     const request = { requestId: proposal.requestId, command, result: outcome.result };
     this.#passOutcome(request, run.append(outcome, state.term));
   }
 
   #passOutcome(request: OutcomeRequest, entries: OutcomeEntries): void {
-    const { clock, requests, state } = this.#deps;
+    const { clock, host, requests, state } = this.#deps;
     const { requestId, command, result } = request;
-    if (entries instanceof Uint8Array)
-      return this.#passTried({ requestId, command: encodeOutcomeEnvelope(command, entries) }, command, result);
-    requests.leftTrials(requestId, clock.nowMs());
-    this.#large = new LargeOutcome(request, entries, state.term, requests);
+    if (!(entries instanceof Uint8Array)) {
+      requests.leftTrials(requestId, clock.nowMs());
+      this.#large = new LargeOutcome(request, entries, state.term, requests);
+      return;
+    }
+    const proposal = { requestId, command: encodeOutcomeEnvelope(command, entries) };
+    this.#pass(proposal, command, result);
+    this.#count(proposal, command.clientId, command.command.length);
+    this.#typedIndex = this.#lastIndex;
+    if (host.appliedIndex < this.#operatorIndex) this.#forecast = null;
+    if (this.#forecast?.mayExpire(command, this.#lastIndex, host.appliedIndex)) this.#forecast = null;
   }
 
-  #tryCommand(proposal: Proposal, command: ProposeRequest, forecast: LogForecast, trial: CommandTrial): void {
-    const { value, isSlow } = this.#timed(command, () => trial(command.command));
-    if ("problem" in value) return this.#refuseFailed(proposal, command, forecast, value.problem, isSlow);
-    if (value.isUnchecked) return this.#rejectUnchecked(proposal, command, isSlow);
-    if (isSlow) this.#remember(command, "passed");
-    this.#passTried(proposal, command, value.result);
-  }
-
-  /**
-   * A slow trial may cost this node its leadership, and each successor too, so the entry that follows it may never
-   * commit.
-   */
-  #timed<Value>(command: ProposeRequest, run: () => Value): { value: Value; tookMs: number; isSlow: boolean } {
-    const { clock, slowCalls, state } = this.#deps;
-    const startMs = clock.nowMs();
-    const value = run();
-    const tookMs = clock.nowMs() - startMs;
-    this.#order.charge(command.clientId, startMs, startMs + tookMs);
-    slowCalls?.tried(command.command, tookMs);
-    return { value, tookMs, isSlow: tookMs > state.timing.heartbeatMs };
+  /** The time that an entry takes on the way to the followers counts against its client, as that of a trial does. */
+  #count(entry: Proposal, clientId: number, commandBytes: number): void {
+    const costMs = this.#window.add(entry, commandBytes);
+    if (costMs === 0) return;
+    const nowMs = this.#deps.clock.nowMs();
+    this.#order.charge(clientId, nowMs - costMs, nowMs);
   }
 
   #refuseFailed(
@@ -318,32 +303,6 @@ export class CommandTrials {
     const refusal = (): ClientResponse => this.#remember(command, response);
     if (isSlow) this.#deps.requests.refuse(proposal.requestId, refusal());
     else this.#refuseOnceConfirmed(proposal, forecast, refusal);
-  }
-
-  /** A placeholder takes the command's place in its session, so the commands behind it go on. */
-  #rejectUnchecked({ requestId }: Proposal, original: ProposeRequest, isSlow: boolean): void {
-    const { host, names, requests } = this.#deps;
-    const { placeholder } = names;
-    if (isSlow) {
-      const rejection = { type: "ok", index: host.appliedIndex, result: placeholder.reportedResult } as const;
-      return requests.refuse(requestId, this.#remember(original, rejection));
-    }
-    const command = { ...original, command: placeholder.command };
-    this.#passTried({ requestId, command: encodeEnvelope(command) }, command, placeholder.storedResult);
-  }
-
-  #passTried(proposal: Proposal, command: ProposeRequest, result: Uint8Array): void {
-    const { host } = this.#deps;
-    this.#pass(proposal, command, result);
-    this.#typedIndex = this.#lastIndex;
-    if (host.appliedIndex < this.#operatorIndex) this.#forecast = null;
-    if (this.#forecast?.mayExpire(command, this.#lastIndex, host.appliedIndex)) this.#forecast = null;
-  }
-
-  #passUntried(proposal: Proposal): void {
-    this.#passed.push(proposal);
-    this.#typedIndex = this.#lastIndex;
-    this.#forecast = null;
   }
 
   #pass(proposal: Proposal, envelope: CommandEnvelope | null, result?: Uint8Array): void {
@@ -361,33 +320,26 @@ export class CommandTrials {
    * takes the command's place, and the client is refused when that entry is applied.
    */
   #refuseOnceConfirmed({ requestId }: Proposal, forecast: LogForecast, refusal: () => ClientResponse): void {
-    const { requests } = this.#deps;
+    const { clock, requests } = this.#deps;
     const respond: Respond = ({ type }) => {
       forecast.isWrong ||= type === "error";
       requests.refuse(requestId, forecast.isWrong ? UNCONFIRMED : refusal());
     };
-    this.#passEmptyRecord(respond);
-  }
-
-  #passEmptyRecord(respond: Respond): void {
-    const { clock, names, requests } = this.#deps;
-    const command = encodeEnvelope({ type: "propose", clientId: 0, sequence: 0, command: names.encodeInUse([]) });
+    const command = encodeEnvelope(NO_EFFECT);
     this.#passed.push({ requestId: requests.openCommand(clock.nowMs(), respond, null), command });
     this.#typedIndex = this.#lastIndex;
   }
 
-  #remember<Verdict extends ClientResponse | "passed">(command: ProposeRequest, verdict: Verdict): Verdict {
-    if (this.#verdicts.size >= VERDICTS_KEPT) this.#verdicts.clear();
-    if (command.clientId !== 0) this.#verdicts.set(keyOf(command), verdict);
-    return verdict;
+  #remember(command: ProposeRequest, refusal: ClientResponse): ClientResponse {
+    if (this.#refusals.size >= REFUSALS_KEPT) this.#refusals.clear();
+    if (command.clientId !== 0) this.#refusals.set(keyOf(command), refusal);
+    return refusal;
   }
 
   /** All typed entries must be applied. The entries after them can still advance sessions. */
   #newForecast(): LogForecast {
     const { host, names, sessions, state } = this.#deps;
-    const forecast = new LogForecast(names.hasOutcomes ? names.beginRun() : names.beginTrial(), sessions);
-    // A member takes typed commands for those of a cluster without a machine until it has seen a record.
-    if (!names.hasOutcomes && !names.hasCommands) this.#passEmptyRecord(() => {});
+    const forecast = new LogForecast(names.beginRun(), sessions);
     const firstIndex = host.appliedIndex + 1;
     for (const [offset, entry] of [...slice(state.log, firstIndex), ...this.#passed].entries())
       if ("command" in entry) forecast.add(decodeEnvelope(entry.command), firstIndex + offset);

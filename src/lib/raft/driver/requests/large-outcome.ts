@@ -1,15 +1,10 @@
-/**
- * An outcome that the leader is logging in parts. Only a few parts wait to be applied at a time, so an outcome of any
- * size stays within the limit for uncommitted bytes, and leaves room for the writes to the store.
- */
+/** An outcome that the leader is logging in parts, as fast as `outcome-window.ts` lets them pass. */
 import type { Proposal } from "../../core/event.ts";
 import type { Term } from "../../core/types.ts";
 import type { OutcomeParts } from "../../ports/outcomes.ts";
 import { encodePartEnvelope } from "../apply/envelope.ts";
 import type { ProposeRequest } from "./log-forecast.ts";
 import type { PendingProposals } from "./pending-proposals.ts";
-
-const WAITING_PARTS_MAX = 32;
 
 /** The request that an outcome answers. */
 export interface OutcomeRequest {
@@ -23,7 +18,6 @@ export class LargeOutcome {
   readonly #parts: OutcomeParts;
   readonly #term: Term;
   readonly #requests: PendingProposals;
-  #waitingParts = 0;
   #hasLostPart = false;
 
   constructor(request: OutcomeRequest, parts: OutcomeParts, term: Term, requests: PendingProposals) {
@@ -31,10 +25,6 @@ export class LargeOutcome {
     this.#parts = parts;
     this.#term = term;
     this.#requests = requests;
-  }
-
-  get hasRoom(): boolean {
-    return this.#waitingParts < WAITING_PARTS_MAX;
   }
 
   /** Whether the outcome can no longer take effect in `term`, or its client was told that it never will. */
@@ -47,11 +37,9 @@ export class LargeOutcome {
     const { done, value } = this.#parts.next();
     if (done === true) return value;
     this.#requests.leftTrials(this.request.requestId, nowMs);
-    this.#waitingParts += 1;
     const requestId = this.#requests.openCommand(
       nowMs,
       ({ type }) => {
-        this.#waitingParts -= 1;
         this.#hasLostPart ||= type === "error";
       },
       null,

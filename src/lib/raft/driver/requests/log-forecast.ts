@@ -7,7 +7,6 @@
  */
 import type { Index } from "../../core/types.ts";
 import type { ClientRequest } from "../../ports/client-listener.ts";
-import type { CommandTrial } from "../../ports/command-names.ts";
 import type { OutcomeRun } from "../../ports/outcomes.ts";
 import type { CommandEnvelope } from "../apply/envelope.ts";
 import { Session } from "../apply/session.ts";
@@ -30,8 +29,7 @@ export const isForStateMachine = ({ pipelining }: ProposeRequest): boolean =>
 const UNKNOWN_RESULT = new Uint8Array();
 
 export class LogForecast {
-  /** Runs the next command: as a trial if commands are logged, and otherwise for its outcome. */
-  readonly machine: CommandTrial | OutcomeRun;
+  readonly run: OutcomeRun;
   /** Set when an entry that the forecast has counted on was not executed, or may not be. */
   isWrong = false;
   readonly #applied: Sessions;
@@ -39,8 +37,8 @@ export class LogForecast {
   #registrationIndex: Index = 0;
   #costBytes = 0;
 
-  constructor(machine: CommandTrial | OutcomeRun, applied: Sessions) {
-    this.machine = machine;
+  constructor(run: OutcomeRun, applied: Sessions) {
+    this.run = run;
     this.#applied = applied;
   }
 

@@ -44,7 +44,10 @@ export class TrialOrder {
     return items.sort((one, other) => rankOf(one) - rankOf(other));
   }
 
-  /** Records a trial. A client whose turn begins has used the least time of all that still wait. */
+  /**
+   * Records the time that a trial or the replication of its outcome takes, up to `endMs`. A client whose turn begins
+   * has used the least time of all that still wait.
+   */
   charge(clientId: number, startMs: number, endMs: number): void {
     const usedMs = this.#usedMs(clientId);
     const trialMs = endMs - startMs;

@@ -76,7 +76,7 @@ test("a leader that has used up its memory budget appends one memory alarm to th
 
 test("a learner that exceeds its memory budget does not raise the memory alarm", async () => {
   const { rig } = await guarded();
-  rig.driver.admit(member("n4"), 3);
+  rig.driver.admit(member("n4"), 4);
   pass(rig, 20);
   const round = rig.sentOf("heartbeat").at(-1)?.body.round ?? 0;
   rig.receive("n4", 1, { ...heartbeatAck(round), status: statusOf({ memoryPercent: 120 }) });

@@ -1,72 +1,59 @@
 /**
- * A leader accepts a command of a typed state machine only when all members have announced that they know it. These
- * tests run a real driver and play the other members.
+ * A leader refuses a command of a typed state machine while a member that answers has announced a machine without it.
+ * These tests run a real driver and play the other members.
  */
 import { describe, expect, test } from "vitest";
+import { lastPosition } from "../../../../../src/lib/raft/core/log.ts";
+import { downAfterMs } from "../../../../../src/lib/raft/core/membership.ts";
 import { announcementOf } from "../../../../../src/lib/store/machine/announcement.ts";
 import { defineMachine } from "../../../../../src/lib/store/machine/definition.ts";
 import { TypedMachine } from "../../../../../src/lib/store/machine/typed-machine.ts";
 import { createClientCodec } from "../../../../../src/lib/wire/listener-codec.ts";
-import {
-  candidate,
-  follower,
-  heartbeatAck,
-  member,
-  type Rig,
-  type RigOptions,
-  readyLeader,
-  settledLeader,
-  statusOf,
-  TIMING,
-  utf8,
-} from "../rig.ts";
+import { candidate, follower, member, type Rig, type RigOptions, readyLeader, TIMING } from "../rig.ts";
 
 const OLD = ["add"];
 const NEW = ["add", "take"];
+const OK = { type: "ok" };
 
 /** Returns the options for a node whose state machine knows both the old command `add` and the new command `take`. */
-function options(inUse: readonly string[] = []): RigOptions & { readonly typedMachine: TypedMachine } {
+function options(): RigOptions {
   const typedMachine = new TypedMachine(defineMachine({ initial: () => ({}), commands: { add() {}, take() {} } }));
-  typedMachine.apply(typedMachine.encodeInUse(inUse));
-  return { typedMachine, preferences: { featureLevel: 3, leaseMs: 0, commands: typedMachine.announcement } };
+  return { typedMachine, preferences: { featureLevel: 4, leaseMs: 0, commands: typedMachine.announcement } };
 }
 
-/**
- * Makes member `id` answer the latest heartbeat and announce the commands `names`. Without `names`, it answers like
- * release 0.1, which announces nothing.
- */
-function announce(rig: Rig, id: string, names?: readonly string[]): void {
-  const round = rig.sentOf("heartbeat").at(-1)?.body.round ?? 1;
-  rig.receive(id, 1, {
-    ...heartbeatAck(round),
-    ...(names && { status: statusOf({ commands: announcementOf(names) }) }),
-  });
+/** Makes a member answer the latest heartbeat. Without `names`, it has no typed state machine. */
+const announce = (rig: Rig, id: string, names?: readonly string[]): void =>
+  rig.report(id, names && { commands: announcementOf(names) });
+
+function commitAll(rig: Rig): void {
+  do {
+    do rig.clock.settle();
+    while (rig.storage.sync());
+    rig.acknowledge("n2", 1, lastPosition(rig.state.log).index);
+  } while (rig.state.commitIndex < lastPosition(rig.state.log).index);
 }
 
-/** Lets more than an election timeout pass, in which only n2 responds. */
-function silenceOfN3(rig: Rig): void {
-  for (let ms = 0; ms <= TIMING.electionTimeoutMaxMs; ms += TIMING.heartbeatMs) {
-    rig.storage.sync();
+/** Lets `totalMs` pass, in which only n2 answers. */
+function silenceOfN3(rig: Rig, totalMs: number): void {
+  for (let ms = 0; ms < totalMs; ms += TIMING.heartbeatMs) {
     rig.clock.pass(TIMING.heartbeatMs);
     announce(rig, "n2", NEW);
   }
 }
 
-const logged = (rig: Rig, text: string): number =>
-  rig.state.log.entries.filter((entry) => entry.type === "command" && Buffer.from(entry.command).includes(text)).length;
+const send = (rig: Rig, name: string) => rig.propose(JSON.stringify({ command: name })).answers;
 
-/** Proposes the command `name`. Returns "logged" if the leader appended it, and otherwise the leader's refusal. */
 function call(rig: Rig, name: string): unknown {
-  const command = JSON.stringify({ command: name });
-  const before = logged(rig, command);
-  const { answers } = rig.propose(command);
-  rig.clock.settle();
-  return logged(rig, command) > before ? "logged" : answers[0];
+  const answers = send(rig, name);
+  commitAll(rig);
+  return answers[0];
 }
 
-function commitAll(rig: Rig): void {
-  while (rig.storage.sync()) rig.clock.settle();
-  rig.acknowledge("n2", 1, rig.state.log.entries.at(-1)?.index ?? 0);
+/** Returns a leader that has applied the first outcome, and has had no heartbeat answered. */
+async function startedLeader(): Promise<Rig> {
+  const rig = await readyLeader({ ...options(), announcedByAll: () => announcementOf(OLD) });
+  commitAll(rig);
+  return rig;
 }
 
 const notEnabled = (name: string, nodes: string) => ({
@@ -77,125 +64,111 @@ const notEnabled = (name: string, nodes: string) => ({
   message: expect.stringContaining(`"${name}" has not been announced by ${nodes}.`),
 });
 
-const TRY_AGAIN = { code: "NOT_LEADER", mayHaveExecuted: false };
-
 test("a follower lists the commands that its state machine knows in each heartbeat acknowledgement", async () => {
   const rig = await follower(options());
   expect(rig.sentOf("heartbeatAck").at(-1)?.body.status?.commands).toBe(announcementOf(NEW));
 });
 
-test("the leader refuses a proposal that is not a valid state machine command with INVALID_REQUEST, and does not append it", async () => {
-  const rig = await readyLeader(options(NEW));
+test("the leader refuses a proposal that is not a valid state machine command with INVALID_REQUEST, and appends nothing", async () => {
+  const rig = await startedLeader();
+  announce(rig, "n2", NEW);
+  const last = lastPosition(rig.state.log);
   const { answers } = rig.propose('{"inUse":["refund"]}');
-  rig.clock.settle();
-  expect(answers).toMatchObject([{ code: "INVALID_REQUEST", mayHaveExecuted: false }]);
-  expect(logged(rig, "refund")).toBe(0);
+  commitAll(rig);
+  expect([answers, lastPosition(rig.state.log)]).toMatchObject([
+    [{ code: "INVALID_REQUEST", mayHaveExecuted: false }],
+    last,
+  ]);
 });
 
 describe("a command that was newly added to the state machine", () => {
-  test("is refused, with an error that names the members that lack it, until every member has announced that it knows the command", async () => {
-    const rig = await readyLeader(options());
+  test("is refused with the names of the members that lack it, until the rollout has reached them all", async () => {
+    const rig = await startedLeader();
     announce(rig, "n2", OLD);
     announce(rig, "n3", OLD);
-    expect([call(rig, "add"), call(rig, "take")]).toMatchObject(["logged", notEnabled("take", "n2, n3")]);
+    expect([call(rig, "add"), call(rig, "take")]).toMatchObject([OK, notEnabled("take", "n2, n3")]);
     announce(rig, "n2", NEW);
     expect(call(rig, "take")).toMatchObject(notEnabled("take", "n3"));
     announce(rig, "n3", NEW);
-    expect(call(rig, "take")).toBe("logged");
+    expect(call(rig, "take")).toMatchObject(OK);
   });
 
-  test("is refused while a learner has not announced that it knows the command", async () => {
-    const rig = await readyLeader(options());
-    rig.driver.admit(member("n4"), 3);
+  test("is refused again from the first node of a rollback on, until that node is down", async () => {
+    const rig = await startedLeader();
+    for (const id of ["n2", "n3"]) announce(rig, id, NEW);
+    expect(call(rig, "take")).toMatchObject(OK);
+    announce(rig, "n3", OLD);
+    silenceOfN3(rig, downAfterMs(rig.state) / 2);
+    expect(call(rig, "take")).toMatchObject(notEnabled("take", "n3"));
+    silenceOfN3(rig, downAfterMs(rig.state));
+    expect(call(rig, "take")).toMatchObject(OK);
+  });
+
+  test("is refused while a learner lacks it", async () => {
+    const rig = await startedLeader();
+    rig.driver.admit(member("n4"), 4);
     rig.clock.pass(TIMING.heartbeatMs);
     announce(rig, "n2", NEW);
-    announce(rig, "n3", NEW);
     announce(rig, "n4", OLD);
     expect(call(rig, "take")).toMatchObject(notEnabled("take", "n4"));
   });
 
-  test("gets a retryable error while a member has not said whether it knows the command, then a refusal once that member counts as down", async () => {
-    const rig = await readyLeader(options());
+  test("is refused after the leader has been held up for so long that it has heard from no member", async () => {
+    const rig = await startedLeader();
     announce(rig, "n2", NEW);
-    expect(call(rig, "take")).toMatchObject(TRY_AGAIN);
-    silenceOfN3(rig);
-    expect(call(rig, "take")).toMatchObject(notEnabled("take", "n3"));
+    announce(rig, "n3", OLD);
+    rig.clock.freeze(2 * downAfterMs(rig.state));
+    expect(send(rig, "take")).toMatchObject([notEnabled("take", "n3")]);
   });
 
-  test("gets a retryable error while the leader has not applied the entries of earlier terms", async () => {
-    const rig = await settledLeader(options());
-    silenceOfN3(rig);
-    expect(call(rig, "take")).toMatchObject(TRY_AGAIN);
+  test("is not blocked by a member without a state machine", async () => {
+    const rig = await startedLeader();
+    announce(rig, "n2", NEW);
+    announce(rig, "n3");
+    expect(call(rig, "take")).toMatchObject(OK);
   });
 
-  test("gets a retryable error from a candidate, which has not yet heard which commands the members know", async () => {
-    expect(call(await candidate(options()), "take")).toMatchObject(TRY_AGAIN);
+  test.each([
+    ["runs", NEW, OK],
+    ["is refused", OLD, notEnabled("take", "n2")],
+  ])("waits at a new leader for the announcements of a majority, and then %s", async (_, names, expected) => {
+    const rig = await candidate({ ...options(), announcedByAll: () => announcementOf(OLD) });
+    const answers = send(rig, "take");
+    rig.sync();
+    rig.grant("n2", 1);
+    commitAll(rig);
+    expect(answers).toEqual([]);
+    announce(rig, "n2", names);
+    commitAll(rig);
+    expect(answers).toMatchObject([expected]);
   });
 });
 
-describe("a state machine command that a node does not know", () => {
-  test("is refused by that node as leader, even if the cluster has used the command and all other members know it", async () => {
-    const rig = await readyLeader(options(["refund"]));
-    announce(rig, "n2", ["refund"]);
-    announce(rig, "n3", ["refund"]);
+describe("a command that the leader does not know", () => {
+  test("is refused even if all other members know it", async () => {
+    const rig = await startedLeader();
+    for (const id of ["n2", "n3"]) announce(rig, id, ["refund"]);
     expect(call(rig, "refund")).toMatchObject(notEnabled("refund", "n1"));
   });
 
-  test("is refused with a response that a client can decode, even if the command's name is long and not ASCII", async () => {
-    const rig = await readyLeader(options());
+  test("is not refused for good by a candidate, because an earlier leader may have executed it", async () => {
+    expect(send(await candidate(options()), "refund")).toMatchObject([{ code: "NOT_LEADER" }]);
+  });
+
+  test("is refused with a response that a client can decode, even if its name is long and not ASCII", async () => {
+    const rig = await startedLeader();
+    announce(rig, "n2", NEW);
     const codec = createClientCodec();
     const decoded = codec.decodeResponse(codec.encodeResponse(call(rig, "库".repeat(128)) as never));
-    expect(decoded).toMatchObject({ ok: true, response: notEnabled("库".repeat(128), "n1") });
-  });
-
-  test("stops that node with APPLY_FAILED if it is a follower and the command is committed", async () => {
-    const rig = await follower(options());
-    const command = Uint8Array.of(3, ...utf8('{"command":"refund"}'));
-    const entries = [{ type: "command", index: 1, term: 1, command } as const];
-    rig.receive("n2", 1, { type: "appendEntries", prev: { index: 0, term: 0 }, entries, commitIndex: 1 });
-    rig.storage.sync();
-    rig.clock.settle();
-    await rig.driver.close();
-    expect(rig.stopped).toMatchObject([
-      { code: "APPLY_FAILED", values: { reason: expect.stringContaining("refund") } },
-    ]);
+    expect(decoded).toMatchObject({ ok: true, response: notEnabled("库".repeat(128), "n1, n2") });
   });
 });
 
-test("a command that every member declared to the cluster's supervisor is accepted while a member is down, but refused if it returns without that command", async () => {
-  const rig = await readyLeader({ ...options(), announcedByAll: () => announcementOf(OLD) });
-  silenceOfN3(rig);
-  expect(logged(rig, '{"inUse":["add"]}')).toBeGreaterThan(0);
-  expect([call(rig, "add"), call(rig, "take")]).toMatchObject(["logged", notEnabled("take", "n3")]);
-  expect(call(rig, "take")).toMatchObject({ message: expect.stringContaining("do not answer the leader") });
-  announce(rig, "n3", []);
-  expect(call(rig, "add")).toMatchObject(notEnabled("add", "n3"));
-});
-
-describe("a state machine command", () => {
-  test('is recorded in the Raft log as "in use" once all members have announced that they know it', async () => {
-    const given = options();
-    const rig = await readyLeader(given);
-    announce(rig, "n2", NEW);
-    announce(rig, "n3", OLD);
-    announce(rig, "n3", OLD);
-    commitAll(rig);
-    silenceOfN3(rig);
-    expect([given.typedMachine.unused, logged(rig, "inUse")]).toEqual([["take"], 1]);
-  });
-
-  test("that all members were once recorded as knowing is accepted by a new leader at once, even while a member is down", async () => {
-    const rig = await readyLeader(options(NEW));
-    expect(call(rig, "take")).toBe("logged");
-    silenceOfN3(rig);
-    expect(call(rig, "take")).toBe("logged");
-  });
-
-  test("that all members once knew is refused while a downgraded member is running, and accepted once that member is down", async () => {
-    const rig = await readyLeader(options(NEW));
-    announce(rig, "n3", OLD);
-    expect(call(rig, "take")).toMatchObject(notEnabled("take", "n3"));
-    silenceOfN3(rig);
-    expect(call(rig, "take")).toBe("logged");
-  });
+test("before the first outcome, a command must be sent again while a member has yet to answer, and is then refused with its name", async () => {
+  const rig = await readyLeader(options());
+  announce(rig, "n2", NEW);
+  expect(call(rig, "add")).toMatchObject({ code: "NOT_LEADER", mayHaveExecuted: false });
+  silenceOfN3(rig, TIMING.electionTimeoutMaxMs);
+  const message = expect.stringContaining("do not answer the leader");
+  expect(call(rig, "add")).toMatchObject({ code: "FEATURE_NOT_ENABLED", nodes: "n3", message });
 });

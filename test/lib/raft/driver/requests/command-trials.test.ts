@@ -1,11 +1,11 @@
 /**
- * Before the leader appends a command of a typed state machine, it runs the command on a copy of the state as it will
- * be at the end of the log. This trial run keeps a command that would crash every node out of the log.
+ * The leader runs each command of a typed state machine on the state as it will be at the end of its log, and appends
+ * the outcome.
  */
 import { describe, expect, test } from "vitest";
 import { lastPosition } from "../../../../../src/lib/raft/core/log.ts";
 import { UNCOMMITTED_ENTRIES_MAX } from "../../../../../src/lib/raft/core/propose.ts";
-import { encodeEnvelope } from "../../../../../src/lib/raft/driver/apply/envelope.ts";
+import { encodeOutcomeEnvelope } from "../../../../../src/lib/raft/driver/apply/envelope.ts";
 import type { SessionLimits } from "../../../../../src/lib/raft/ports/store.ts";
 import { defineMachine } from "../../../../../src/lib/store/machine/definition.ts";
 import { decodeMachineResult, encodeCall } from "../../../../../src/lib/store/machine/format.ts";
@@ -56,6 +56,7 @@ async function leaderWith({ commandMs = 0, size = 3 } = {}) {
         validated() {},
         promised: () => spread(TOO_MANY),
         spread: (_, count: number) => spread(count),
+        echo: (_, text: string) => text,
         text: (_, length: number) => "x".repeat(length),
         setSize(state, next: number) {
           note(`${state.size} to ${next}`);
@@ -68,8 +69,8 @@ async function leaderWith({ commandMs = 0, size = 3 } = {}) {
       },
     }),
   );
-  typedMachine.apply(typedMachine.encodeInUse(typedMachine.unused));
-  const rig = await readyLeader({ size, typedMachine, featureLevel: 3 });
+  const rig = await readyLeader({ size, typedMachine });
+  const announce = (id: string): void => rig.report(id, { commands: typedMachine.announcement });
   const send = (
     target: "machine" | "store",
     command: Uint8Array,
@@ -78,7 +79,7 @@ async function leaderWith({ commandMs = 0, size = 3 } = {}) {
     const pipelining = { floor: floor ?? Math.sign(sequence), target };
     return rig.request({ type: "propose", clientId, sequence, command, pipelining }).answers;
   };
-  const call = (name: string, input: number, ...session: InSession) =>
+  const call = (name: string, input: number | string, ...session: InSession) =>
     send("machine", encodeCall("command", name, input), ...session);
   const write = (...session: InSession) => send("store", new Uint8Array(), ...session);
   /** Lets the leader append and sync every command that is ready, and returns its last log index. */
@@ -110,7 +111,10 @@ async function leaderWith({ commandMs = 0, size = 3 } = {}) {
     append();
     rig.grant("n2", rig.state.term);
     expect(rig.role).toBe("leader");
+    announce("n2");
   };
+  if (size > 1) for (const id of ["n2", "n3"]) announce(id);
+  commit();
   return { rig, typedMachine, runs, call, write, append, commitTo, commit, register, limit, depose, elect };
 }
 
@@ -123,7 +127,7 @@ describe("a leader that test-runs each command before appending it", () => {
     append();
     expect([runs.splice(0), typedMachine.state]).toEqual([["0 to 10", "split by 10"], { size: 0 }]);
     commit();
-    expect([runs, answers]).toMatchObject([["0 to 10", "split by 10"], [OK]]);
+    expect([runs, answers]).toMatchObject([[], [OK]]);
   });
 
   test.each(["spread", "validated"])(
@@ -136,18 +140,6 @@ describe("a leader that test-runs each command before appending it", () => {
       expect([answers.flat(), rig.stopped]).toMatchObject([[OK, { ...INVALID, message }, OK], []]);
     },
   );
-
-  test("gives the test run less stack than the real run, so that a command that passes cannot overflow later", async () => {
-    const { typedMachine } = await leaderWith();
-    let passes = 0;
-    let fails = TOO_MANY;
-    while (fails - passes > 1000) {
-      const count = (passes + fails) >>> 1;
-      if ("result" in typedMachine.beginTrial()(encodeCall("command", "spread", count))) passes = count;
-      else fails = count;
-    }
-    expect(() => typedMachine.apply(encodeCall("command", "spread", fails + 10_000))).not.toThrow();
-  });
 
   test("recognises the retry of a pending or refused command, so the test run is not repeated", async () => {
     const { runs, call, append, commit, register } = await leaderWith();
@@ -191,8 +183,14 @@ describe("a leader that test-runs each command before appending it", () => {
     expect([inFirstTurn, runs]).toEqual([2, ["0 to 1", "1 to 2", "2 to 3", "3 to 4"]]);
   });
 
-  test("alternates between slow test runs and applying committed commands, one per event-loop turn", async () => {
-    const { rig, runs, call, append, commitTo } = await leaderWith({ commandMs: 11 });
+  test("alternates between slow test runs and applying committed outcomes, one per event-loop turn", async () => {
+    const { rig, typedMachine, runs, call, append, commitTo } = await leaderWith({ commandMs: 11 });
+    const applyOutcome = typedMachine.applyOutcome.bind(typedMachine);
+    typedMachine.applyOutcome = (outcome, index) => {
+      runs.push("apply");
+      rig.clock.freeze(11);
+      return applyOutcome(outcome, index);
+    };
     for (const size of [1, 2, 3]) call("setSize", size);
     const index = append();
     runs.length = 0;
@@ -202,7 +200,7 @@ describe("a leader that test-runs each command before appending it", () => {
     rig.clock.afterInput(note);
     commitTo(index);
     append();
-    expect(turns.filter(Boolean)).toEqual(["0 to 1", "3 to 4", "1 to 2", "4 to 5", "2 to 3", "5 to 6"]);
+    expect(turns.filter(Boolean)).toEqual(["apply", "3 to 4", "apply", "4 to 5", "apply", "5 to 6"]);
   });
 
   test("rejects a command whose validator returns a promise, and never runs its handler", async () => {
@@ -231,40 +229,6 @@ describe("a leader that test-runs each command before appending it", () => {
     commit();
     expect([resultsIn(answers), runs]).toMatchObject([[PROMISED], ["validate"]]);
   });
-
-  test("rejects a command whose slow validator returns a promise, without waiting for a majority", async () => {
-    const { call, append } = await leaderWith({ commandMs: TIMING.heartbeatMs + 1 });
-    const answers = call("promised", 1);
-    append();
-    expect(resultsIn(answers)).toMatchObject([PROMISED]);
-  });
-
-  test.each([
-    ["slowly is not repeated", TIMING.heartbeatMs + 1, ["0 to 0"]],
-    ["quickly is repeated", 0, ["0 to 0", "0 to 5", "split by 5"]],
-  ])(
-    "receives a retry after the command's log entry was lost: a test run that passed %s",
-    async (_, commandMs, expected) => {
-      const { rig, runs, call, append, commit, register, depose, elect } = await leaderWith({ commandMs });
-      const client = register();
-      const prev = lastPosition(rig.state.log);
-      call("setSize", 5, client, 1);
-      append();
-      depose();
-      const entries = [{ type: "noOp", index: prev.index + 1, term: 2 } as const];
-      rig.receive("n2", 2, { type: "appendEntries", prev, entries, commitIndex: prev.index });
-      append();
-      elect();
-      commit();
-      call("setSize", 0);
-      append();
-      const answers = [call("setSize", 5, client, 1), call("split", 1)];
-      append();
-      expect(runs).toEqual(["0 to 5", ...expected]);
-      commit();
-      expect(answers.flat()).toMatchObject([OK, OK]);
-    },
-  );
 
   test("lets another client go next after one client's slow command", async () => {
     const { runs, call, append, register } = await leaderWith({ commandMs: 10 });
@@ -470,7 +434,7 @@ describe("a leader that test-runs commands on a predicted state", () => {
 
   test("pauses after 16 MiB of pending commands and results, until those commands are applied", async () => {
     const { runs, call, append, commit } = await leaderWith();
-    for (let count = 0; count < 68; count += 1) call("text", 250_000);
+    for (let count = 0; count < 68; count += 1) call("echo", "x".repeat(125_000));
     const answers = call("setSize", 5);
     append();
     expect(runs).toEqual([]);
@@ -485,12 +449,9 @@ describe("a new leader that has yet to apply a command from the previous term", 
     const client = leader.register();
     const other = leader.register();
     const previous = lastPosition(leader.rig.state.log);
-    const command = encodeEnvelope({
-      type: "propose",
-      clientId: client,
-      sequence: 1,
-      command: encodeCall("command", "setSize", 5),
-    });
+    const run = leader.typedMachine.beginRun();
+    const outcome = run.append(run.run(encodeCall("command", "setSize", 5)), 2);
+    const command = encodeOutcomeEnvelope({ clientId: client, sequence: 1 }, outcome);
     const entries = [{ type: "command", index: previous.index + 1, term: 2, command } as const];
     leader.depose();
     leader.rig.receive("n2", 2, { type: "appendEntries", prev: previous, entries, commitIndex: previous.index });
@@ -505,7 +466,7 @@ describe("a new leader that has yet to apply a command from the previous term", 
     commit();
     expect([answers.flat(), runs]).toMatchObject([
       [OK, OK],
-      ["0 to 5", "split by 5", "split by 5"],
+      ["0 to 5", "split by 5"],
     ]);
   });
 

@@ -1,4 +1,4 @@
-/** From feature level 4 on, the leader logs the outcome of a typed command. These tests play the other members. */
+/** The leader logs the outcome of a typed command. These tests play the other members. */
 import { describe, expect, test } from "vitest";
 import { lastPosition } from "../../../../../src/lib/raft/core/log.ts";
 import { decodeEnvelope } from "../../../../../src/lib/raft/driver/apply/envelope.ts";
@@ -7,7 +7,7 @@ import { encodeCommand } from "../../../../../src/lib/store/keys/format.ts";
 import { defineMachine } from "../../../../../src/lib/store/machine/definition.ts";
 import { decodeMachineResult, encodeCall } from "../../../../../src/lib/store/machine/format.ts";
 import { TypedMachine } from "../../../../../src/lib/store/machine/typed-machine.ts";
-import { heartbeatAck, readyLeader, settledLeader, statusOf, TIMING } from "../rig.ts";
+import { readyLeader, settledLeader, TIMING } from "../rig.ts";
 
 const OK = { type: "ok" };
 const TRY_AGAIN = { code: "NOT_LEADER", mayHaveExecuted: false };
@@ -17,7 +17,7 @@ const resultOf = ([answer]) => answer?.type === "ok" && decodeMachineResult(answ
 
 const overflow = (): number => 1 + overflow();
 
-async function leaderWith({ featureLevel = 4, start = readyLeader } = {}) {
+async function leaderWith({ start = readyLeader } = {}) {
   const runs: string[] = [];
   const machine = new TypedMachine(
     defineMachine({
@@ -34,7 +34,7 @@ async function leaderWith({ featureLevel = 4, start = readyLeader } = {}) {
     }),
   );
   const preferences = { featureLevel: 4, leaseMs: 0, commands: machine.announcement };
-  const rig = await start({ typedMachine: machine, featureLevel, preferences });
+  const rig = await start({ typedMachine: machine, preferences });
   const send = (target: "machine" | "store", command: Uint8Array, clientId = 0, sequence = 0) =>
     rig.request({ type: "propose", clientId, sequence, command, pipelining: { floor: Math.sign(sequence), target } })
       .answers;
@@ -49,11 +49,7 @@ async function leaderWith({ featureLevel = 4, start = readyLeader } = {}) {
     for (let round = 0; round < 100 && append() > rig.state.commitIndex; round += 1)
       rig.acknowledge("n2", rig.state.term, append());
   };
-  const announce = (id: string, commands = machine.announcement, level = 4, more = {}): void => {
-    const round = rig.sentOf("heartbeat").at(-1)?.body.round ?? 1;
-    const status = statusOf({ featureLevel: level, ...(commands !== "" && { commands }), ...more });
-    rig.receive(id, rig.state.term, { ...heartbeatAck(round), status });
-  };
+  const announce = (id: string, commands = machine.announcement): void => rig.report(id, { commands });
   const register = (): number => {
     const { answers } = rig.request({ type: "register" });
     commit();
@@ -75,6 +71,7 @@ async function leaderWith({ featureLevel = 4, start = readyLeader } = {}) {
     rig.receive("n2", term + 1, { type: "preVoteResponse", nextTerm: term + 2, granted: true });
     append();
     rig.grant("n2", term + 2);
+    announce("n2");
     commit();
     expect(rig.role).toBe("leader");
   };
@@ -97,9 +94,8 @@ describe("the first outcome", () => {
     commit();
     expect([refused, logged()]).toMatchObject([[{ code: "FEATURE_NOT_ENABLED", nodes: "n3" }], []]);
     announce("n3", "others");
-    const answers = call("add");
     commit();
-    expect([answers, machine.state]).toMatchObject([[OK], { n: 1 }]);
+    expect(machine.hasOutcomes).toBe(true);
   });
 
   test("waits until the leader has applied the entries of earlier terms", async () => {
@@ -109,25 +105,15 @@ describe("the first outcome", () => {
     expect(logged()).toEqual([]);
   });
 
-  test("holds the commands that were logged before the raise, which then leave the log", async () => {
-    const { rig, machine, call, append, commit, announce, logged } = await leaderWith({ featureLevel: 3 });
+  test("is logged once, and the commands that wait for it follow it", async () => {
+    const { machine, call, append, commit, announce, logged } = await leaderWith();
+    for (const id of ["n2", "n3"]) announce(id);
+    const answers = call("add");
+    append();
     announce("n2");
-    announce("n3", machine.announcement, 3);
+    expect([answers, logged().filter((type) => type !== "outcomePart")]).toEqual([[], ["outcome"]]);
     commit();
-    announce("n3");
-    const raiseIndex = append();
-    const early = call("add");
-    const commandIndex = append();
-    expect(logged(raiseIndex)).toEqual(["propose"]);
-    rig.acknowledge("n2", 1, raiseIndex);
-    announce("n2", machine.announcement, 4, { appliedIndex: raiseIndex, stateDigest: machine.stateDigest });
-    const late = call("add");
-    expect(append()).toBe(commandIndex);
-    commit();
-    announce("n2", machine.announcement, 4, { appliedIndex: commandIndex, stateDigest: machine.stateDigest });
-    commit();
-    expect([resultOf(early), resultOf(late), machine.state]).toMatchObject([{ value: 1 }, { value: 2 }, { n: 2 }]);
-    await expect.poll(() => append() && logged()).toEqual(["outcome"]);
+    expect([answers, machine.state]).toMatchObject([[OK], { n: 1 }]);
   });
 });
 
@@ -142,14 +128,6 @@ describe("a leader that logs outcomes", () => {
       ["add to 0", "add to 1"],
       [{ value: 1 }, { value: 2 }],
     ]);
-  });
-
-  test("needs no other member to know a command, but refuses one that it lacks itself", async () => {
-    const { call, commit, announce } = await afterFirstOutcome();
-    announce("n3", "others");
-    const answers = [call("add"), call("refund")];
-    commit();
-    expect(answers.flat()).toMatchObject([OK, { code: "FEATURE_NOT_ENABLED", nodes: "n1", command: "refund" }]);
   });
 
   test("refuses a command that overflows the stack, and goes on", async () => {
@@ -167,6 +145,27 @@ describe("a leader that logs outcomes", () => {
   });
 });
 
+describe("commands that wait for their trials", () => {
+  test("run only until they fill the window with their outcomes, and other clients' writes pass the rest", async () => {
+    const { send, call, append, commit, logged } = await afterFirstOutcome();
+    const from = append();
+    const answers = Array.from({ length: 20 }, (_, at) => call("fill", at % 2 === 0 ? 100_000 : 0));
+    answers.push(send("store", new Uint8Array()));
+    append();
+    expect(logged(from)).toEqual([...Array(5).fill("outcome"), "propose"]);
+    commit();
+    expect(answers.flat()).toMatchObject(Array(21).fill(OK));
+  });
+
+  test("all run at once if their outcomes are small, however many they are", async () => {
+    const { call, append, logged } = await afterFirstOutcome();
+    const from = append();
+    for (let count = 0; count < 5_000; count += 1) call("add");
+    append();
+    expect(logged(from)).toHaveLength(5_000);
+  });
+});
+
 describe("a large outcome", () => {
   const LENGTH = 10_000_000;
 
@@ -181,7 +180,7 @@ describe("a large outcome", () => {
       send("store", new Uint8Array()),
     ];
     append();
-    expect(logged(from).toSorted()).toEqual([...Array(32).fill("outcomePart"), "propose"]);
+    expect(logged(from).toSorted()).toEqual([...Array(3).fill("outcomePart"), "propose"]);
     commit();
     expect(answers.flat()).toMatchObject([OK, OK, OK, OK]);
     expect(machine.state).toEqual({ n: 1, text: "x".repeat(LENGTH) });

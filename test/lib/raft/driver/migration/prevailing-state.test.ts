@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { NO_STATE, prevails } from "../../../../../src/lib/raft/driver/requests/prevailing-state.ts";
+import { NO_STATE, prevails } from "../../../../../src/lib/raft/driver/migration/prevailing-state.ts";
 
 /** A letter is a state, "-" is none, and "?" is a voter that has not reported. "!" marks a run without the module. */
 function winners(voters: string): string {

@@ -11,10 +11,11 @@ import { Sessions } from "../../../../../src/lib/raft/driver/apply/sessions.ts";
 import { byteStringOf } from "../../../../../src/lib/store/keys/bytes.ts";
 import { encodeCommand } from "../../../../../src/lib/store/keys/format.ts";
 import { defineMachine } from "../../../../../src/lib/store/machine/definition.ts";
-import { encodeCall, encodeInUse } from "../../../../../src/lib/store/machine/format.ts";
+import { encodeCall } from "../../../../../src/lib/store/machine/format.ts";
 import { TypedMachine } from "../../../../../src/lib/store/machine/typed-machine.ts";
 import { Store } from "../../../../../src/lib/store/store.ts";
 import { entriesOf } from "../../../store/machine/logged-outcomes.ts";
+import { encodeInUse } from "../../../store/machine/old-entries.ts";
 
 const DEFINITION = defineMachine({ initial: () => ({ n: 0 }), commands: { add: (state) => ++state.n } });
 

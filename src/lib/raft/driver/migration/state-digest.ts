@@ -1,19 +1,18 @@
 /** Hashes the state of a typed state machine a chunk at a time, so that a large one does not block the thread. */
 import { createHash } from "node:crypto";
-import type { Json } from "./json.ts";
-import { writeSnapshot } from "./snapshot.ts";
+import type { MigratingMachine } from "../../ports/command-names.ts";
 
 const DIGEST_CHARACTERS = 16;
 
 export class IncrementalDigest {
-  readonly state: Json;
+  readonly state: unknown;
   readonly #chunks: Iterator<Uint8Array>;
   readonly #hash = createHash("sha256");
   #value: string | null = null;
 
-  constructor(state: Json) {
-    this.state = state;
-    this.#chunks = writeSnapshot({ state, inUse: [], chain: null });
+  constructor(machine: MigratingMachine) {
+    this.state = machine.state;
+    this.#chunks = machine.stateChunks();
   }
 
   /** Null until the whole state has been hashed. */

@@ -3,13 +3,13 @@
  * store, and then get a machine. A node with the module must apply the entries before that as a node without it did.
  * They may include typed commands, which a leader of an older release has logged although it had no machine.
  *
- * The machine *starts* with the first entry that only a typed leader makes: an outcome, a part of one, or a *record* of
- * the names that are in use. An older typed leader may have logged commands just before its first record, so a command
- * also starts the machine if a record follows it in the same term.
+ * The machine *starts* with the first entry that only a typed leader makes: an outcome or a part of one, or, below
+ * feature level 4, a *record* of the names that are in use. A typed leader may have logged commands just before its
+ * first record, so a command also starts the machine if a record follows it in the same term.
  */
 import type { Entry } from "../../core/entry.ts";
 import type { Index, Term } from "../../core/types.ts";
-import { decodeEnvelope } from "./envelope.ts";
+import { decodeEnvelope } from "../apply/envelope.ts";
 
 const RECORD_START = Buffer.from('{"inUse":[');
 

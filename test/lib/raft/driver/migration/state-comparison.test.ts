@@ -4,10 +4,12 @@
 import { describe, expect, test } from "vitest";
 import { lastPosition } from "../../../../../src/lib/raft/core/log.ts";
 import { encodeEnvelope } from "../../../../../src/lib/raft/driver/apply/envelope.ts";
+import { IncrementalDigest } from "../../../../../src/lib/raft/driver/migration/state-digest.ts";
 import { defineMachine } from "../../../../../src/lib/store/machine/definition.ts";
 import { encodeCall } from "../../../../../src/lib/store/machine/format.ts";
 import { TypedMachine } from "../../../../../src/lib/store/machine/typed-machine.ts";
-import { follower, heartbeatAck, readyLeader, statusOf, TIMING } from "../rig.ts";
+import { encodeInUse } from "../../../store/machine/old-entries.ts";
+import { follower, type Rig, type RigOptions, readyLeader, TIMING } from "../rig.ts";
 
 const ADD = encodeCall("command", "add", 0);
 const COMMAND = { type: "propose", clientId: 0, sequence: 0, command: ADD } as const;
@@ -15,51 +17,58 @@ const COMMAND = { type: "propose", clientId: 0, sequence: 0, command: ADD } as c
 const counter = (step = 1) =>
   new TypedMachine(defineMachine({ initial: () => ({ n: 0 }), commands: { add: (state) => (state.n += step) } }));
 
-function digestOf(machine: TypedMachine): string {
-  while (machine.stateDigest === null) machine.hashNextChunk();
-  return machine.stateDigest;
-}
-
 function digestAfterAdding(step: number): string {
   const machine = counter(step);
   machine.apply(ADD);
-  return digestOf(machine);
+  const digest = new IncrementalDigest(machine);
+  while (digest.value === null) digest.hashNextChunk();
+  return digest.value;
 }
 
 const SAME = digestAfterAdding(1);
 const OTHER = digestAfterAdding(2);
 const THIRD = digestAfterAdding(3);
 
-/** Returns a leader at level 4 that has no outcome yet. With a state, it has logged one command before the raise. */
+/** The leader n2, which logs commands, sends one. */
+function appendCommand(rig: Rig, command: Uint8Array, isCommitted = true): void {
+  const prev = lastPosition(rig.state.log);
+  const index = prev.index + 1;
+  const entries = [{ type: "command", index, term: 1, command: encodeEnvelope({ ...COMMAND, command }) } as const];
+  rig.receive("n2", 1, { type: "appendEntries", prev, entries, commitIndex: isCommitted ? index : prev.index });
+  rig.sync();
+}
+
+/** Returns a node that has won an election at level 3. The last command of its predecessor is not committed yet. */
+async function successorOfOldLeader(options: RigOptions, voters: readonly string[]): Promise<Rig> {
+  const rig = await follower({ ...options, featureLevel: 3 });
+  appendCommand(rig, encodeInUse(["add"]));
+  appendCommand(rig, ADD, false);
+  rig.clock.pass(TIMING.electionTimeoutMaxMs);
+  for (const id of voters) rig.receive(id, 1, { type: "preVoteResponse", nextTerm: 2, granted: true });
+  rig.sync();
+  for (const id of voters) rig.grant(id, 2);
+  return rig;
+}
+
+/** Returns a leader at level 4 that has no outcome yet. With a state, its log holds a command from before the raise. */
 async function raisedLeader({ size = 3, hasState = true } = {}) {
   const machine = counter();
   const commands = machine.announcement;
-  const rig = await readyLeader({
-    size,
-    typedMachine: machine,
-    featureLevel: hasState ? 3 : 4,
-    preferences: { featureLevel: 4, leaseMs: 0, commands },
-    ...(!hasState && { snapshotEvery: 1 }),
-  });
   const others = ["n2", "n3", "n4", "n5"].slice(0, size - 1);
+  const options = { size, typedMachine: machine, preferences: { featureLevel: 4, leaseMs: 0, commands } };
+  const rig = await (hasState ? successorOfOldLeader(options, others) : readyLeader({ ...options, snapshotEvery: 1 }));
   const lastIndex = (): number => lastPosition(rig.state.log).index;
   const commit = (): void => {
     do {
       do rig.clock.settle();
       while (rig.storage.sync());
-      for (const id of others) rig.acknowledge(id, 1, lastIndex());
+      for (const id of others) rig.acknowledge(id, rig.state.term, lastIndex());
     } while (rig.state.commitIndex < lastIndex());
   };
-  const report = (id: string, status = {}): void => {
-    const round = rig.sentOf("heartbeat").at(-1)?.body.round ?? 1;
-    const fields = { featureLevel: 4, commands, appliedIndex: lastIndex(), ...status };
-    rig.receive(id, 1, { ...heartbeatAck(round, rig.state.commitIndex), status: statusOf(fields) });
-  };
-  if (hasState) {
-    for (const id of others) report(id, { featureLevel: 3 });
-    rig.request(COMMAND);
-    commit();
-  } else await expect.poll(() => rig.state.snapshot ?? commit()).toBeTruthy();
+  const report = (id: string, status = {}): void =>
+    rig.report(id, { commands, appliedIndex: lastIndex(), ...status }, rig.state.commitIndex);
+  if (hasState) commit();
+  else await expect.poll(() => rig.state.snapshot ?? commit()).toBeTruthy();
   for (const id of others) report(id);
   commit();
 
@@ -75,7 +84,12 @@ async function raisedLeader({ size = 3, hasState = true } = {}) {
     }
     return { isLogged: machine.hasOutcomes, offered: [...offered] };
   };
-  return { rig, play };
+  const call = () => {
+    const { answers } = rig.request(COMMAND);
+    rig.clock.settle();
+    return answers;
+  };
+  return { rig, machine, play, call, commit };
 }
 
 const LOGGED = { isLogged: true, offered: [] };
@@ -89,6 +103,14 @@ describe("a leader whose state is the work of logged commands", () => {
     ["the others have none", ["none", "none"]],
   ])("logs it if %s", async (_, reports) => {
     expect((await raisedLeader()).play(reports)).toEqual(LOGGED);
+  });
+
+  test("runs a command that has waited for the first outcome, and takes the old commands out of its log", async () => {
+    const { rig, machine, play, call, commit } = await raisedLeader();
+    const answers = call();
+    play([SAME, null]);
+    expect([answers, machine.state]).toMatchObject([[{ type: "ok" }], { n: 2 }]);
+    await expect.poll(() => commit() ?? rig.state.log.base.index).toBeGreaterThanOrEqual(machine.commandsEndIndex);
   });
 
   test("offers leadership only to the voters of the largest group if it is outvoted", async () => {
@@ -110,20 +132,20 @@ describe("a leader whose state is the work of logged commands", () => {
   });
 
   test("waits for a silent voter that could outvote it, and names that voter", async () => {
-    const { rig, play } = await raisedLeader();
+    const { play, call } = await raisedLeader();
     expect(play([OTHER, null])).toEqual(WAITING);
-    expect(rig.request(COMMAND).answers).toMatchObject([{ code: "FEATURE_NOT_ENABLED", nodes: "n3" }]);
+    expect(call()).toMatchObject([{ code: "FEATURE_NOT_ENABLED", nodes: "n3" }]);
     expect(play([OTHER, SAME])).toEqual(LOGGED);
   });
 
   test("refuses no command while a voter that answers is still hashing its state", async () => {
-    const { rig, play } = await raisedLeader();
+    const { play, call } = await raisedLeader();
     expect(play([{}, null])).toEqual(WAITING);
-    expect(rig.request(COMMAND).answers).toEqual([]);
+    expect(call()).toEqual([]);
   });
 
   test("does not count a digest from before the last command", async () => {
-    const early = { stateDigest: SAME, appliedIndex: 2 };
+    const early = { stateDigest: SAME, appliedIndex: 1 };
     expect((await raisedLeader()).play([early, early])).toEqual(WAITING);
   });
 
@@ -131,7 +153,7 @@ describe("a leader whose state is the work of logged commands", () => {
     const { rig, play } = await raisedLeader();
     rig.state.priority = 5;
     play([OTHER, OTHER]);
-    rig.receiveHeartbeat("n2", 2);
+    rig.receiveHeartbeat("n2", 3);
     while (rig.storage.sync()) rig.clock.settle();
     expect(rig.sentOf("heartbeatAck").at(-1)?.body).toMatchObject({ priority: 0, status: { stateDigest: SAME } });
   });
@@ -139,9 +161,9 @@ describe("a leader whose state is the work of logged commands", () => {
 
 describe("a leader whose snapshot has no state machine", () => {
   test("logs its initial state only once no voter has a state", async () => {
-    const { rig, play } = await raisedLeader({ hasState: false });
+    const { play, call } = await raisedLeader({ hasState: false });
     expect(play(["none", null])).toEqual(WAITING);
-    expect(rig.request(COMMAND).answers).toMatchObject([{ code: "FEATURE_NOT_ENABLED", nodes: "n3" }]);
+    expect(call()).toMatchObject([{ code: "FEATURE_NOT_ENABLED", nodes: "n3" }]);
     expect(play(["none", "none"])).toEqual(LOGGED);
   });
 
@@ -155,12 +177,8 @@ test("a follower reports the digest of its latest state", async () => {
   const machine = counter();
   const preferences = { featureLevel: 4, leaseMs: 0, commands: machine.announcement };
   const rig = await follower({ typedMachine: machine, featureLevel: 4, preferences, hasRunWithoutMachine: true });
-  const append = (index: number, command: Uint8Array) => {
-    const bytes = encodeEnvelope({ type: "propose", clientId: 0, sequence: 0, command });
-    const entries = [{ type: "command", index, term: 1, command: bytes } as const];
-    const prev = { index: index - 1, term: Math.sign(index - 1) };
-    rig.receive("n2", 1, { type: "appendEntries", prev, entries, commitIndex: index });
-    rig.sync();
+  const append = (command: Uint8Array) => {
+    appendCommand(rig, command);
     return reported();
   };
   const reported = () => {
@@ -169,23 +187,13 @@ test("a follower reports the digest of its latest state", async () => {
   };
   expect(reported()).toBe("none");
   expect(rig.sentOf("heartbeatAck").at(-1)?.body.status).toMatchObject({ hasRunWithoutMachine: true });
-  append(1, machine.encodeInUse(["add"]));
-  expect([append(2, ADD), append(3, ADD)]).toEqual([SAME, OTHER]);
+  append(encodeInUse(["add"]));
+  expect([append(ADD), append(ADD)]).toEqual([SAME, OTHER]);
 });
 
-test.each(["n1", "n3"])("a state machine does not start at level 3 if %s has run without it", async (id) => {
-  const machine = counter();
-  const commands = machine.announcement;
-  const preferences = { featureLevel: 3, leaseMs: 0, commands };
-  const rig = await readyLeader({ typedMachine: machine, preferences, hasRunWithoutMachine: id === "n1" });
-  for (const other of ["n2", "n3"]) {
-    const status = statusOf({ featureLevel: 4, commands, ...(other === id && { hasRunWithoutMachine: true }) });
-    rig.receive(other, 1, { ...heartbeatAck(1), status });
-  }
-  const { answers } = rig.request(COMMAND);
-  rig.clock.settle();
-  expect([answers, lastPosition(rig.state.log).index]).toMatchObject([
-    [{ code: "FEATURE_NOT_ENABLED", nodes: "n1" }],
-    1,
-  ]);
+test("a follower stops with APPLY_FAILED at a logged command that it does not know", async () => {
+  const rig = await follower({ typedMachine: counter(), featureLevel: 3 });
+  appendCommand(rig, encodeCall("command", "refund", 0));
+  await rig.driver.close();
+  expect(rig.stopped).toMatchObject([{ code: "APPLY_FAILED", values: { reason: expect.stringContaining("refund") } }]);
 });

@@ -1,7 +1,11 @@
 /**
- * Compares the voters' states before the first outcome of a typed state machine. That outcome replaces the state of
- * every member, and logged commands may have left different ones: a member ran with other handlers, or without the
- * module.
+ * This folder takes a typed state machine from logged commands to logged outcomes. Below feature level 4, a leader
+ * logged each command, and every node ran it. No leader writes such entries any more, but old folders and backups hold
+ * them, and a leader of the previous release may still send them. `TypedMachine.apply` runs them, from the entry on
+ * that `machine-start.ts` finds. `SnapshotManager.dropCommands` takes them out of the log after the first outcome.
+ *
+ * This file compares the voters' states before the first outcome. That outcome replaces the state of every member, and
+ * logged commands may have left different ones: a member ran with other handlers, or without the module.
  *
  * From the raise of the level until the first outcome, each member hashes its state, and reports the digest in its
  * heartbeat acknowledgements. No command is logged in that time, so all digests after the last command are comparable.
@@ -14,14 +18,17 @@ import type { Message } from "../../core/message.ts";
 import type { Progress } from "../../core/progress.ts";
 import { isVoter } from "../../core/quorum.ts";
 import { configurationIn, type Leader, type ServerState } from "../../core/state.ts";
-import { featureLevelOf, type Index, type NodeId } from "../../core/types.ts";
+import { featureLevelOf, type NodeId } from "../../core/types.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { CommandNames } from "../../ports/command-names.ts";
 import type { Logger } from "../../ports/log.ts";
-import { OUTCOME_LEVEL } from "../../ports/outcomes.ts";
 import type { StateMachineHost } from "../apply/state-machine-host.ts";
 import { LeadershipOffers } from "../leadership-offers.ts";
 import { NO_STATE, prevails, type ReportedState } from "./prevailing-state.ts";
+import { IncrementalDigest } from "./state-digest.ts";
+
+/** The feature level from which a typed state machine logs outcomes instead of commands. */
+const OUTCOME_LEVEL = 4;
 
 /** Hashing runs for about this long in one turn of the event loop. */
 const SLICE_MS = 5;
@@ -51,6 +58,7 @@ interface Tally {
 export class StateComparison {
   readonly #deps: ComparisonDeps;
   readonly #offers: LeadershipOffers;
+  #hashing: IncrementalDigest | null = null;
   #wasOutvoted = false;
   #awaited: readonly Progress[] = [];
 
@@ -64,19 +72,22 @@ export class StateComparison {
     return this.#awaited;
   }
 
-  /** Whether the leader may log its applied state. It has itself logged no typed command after `typedIndex`. */
-  mayLogState(leader: Leader, typedIndex: Index): boolean {
-    const tally = this.#tally(leader, typedIndex);
+  /** Whether the leader may log its applied state. */
+  mayLogState(leader: Leader): boolean {
+    const tally = this.#tally(leader);
     return tally !== null && prevails(tally.digest, tally.reports, tally.awaited.length);
   }
 
   /** Call this after each drain, on every member. */
-  poll(typedIndex: Index): void {
+  poll(): void {
     this.#awaited = [];
-    if (!this.#isComparing) return;
+    if (!this.#isComparing) {
+      this.#hashing = null;
+      return;
+    }
     const { state, clock, log } = this.#deps;
     this.#hashSlice();
-    const tally = state.role.name === "leader" ? this.#tally(state.role, typedIndex) : null;
+    const tally = state.role.name === "leader" ? this.#tally(state.role) : null;
     if (tally === null) return this.#offers.reset();
     const { digest, reports, awaited } = tally;
     if (prevails(digest, reports, awaited.length)) return;
@@ -117,7 +128,8 @@ export class StateComparison {
   /** Null while the state is being hashed. */
   get #digest(): string | null {
     const { names } = this.#deps;
-    return names.hasCommands ? names.stateDigest : NO_STATE;
+    if (!names.hasCommands) return NO_STATE;
+    return this.#hashing !== null && this.#hashing.state === names.state ? this.#hashing.value : null;
   }
 
   #hashSlice(): void {
@@ -125,16 +137,17 @@ export class StateComparison {
     const endsMs = clock.nowMs() + SLICE_MS;
     while (this.#digest === null) {
       if (clock.nowMs() >= endsMs) return requestDrain();
-      names.hashNextChunk();
+      if (this.#hashing === null || this.#hashing.state !== names.state) this.#hashing = new IncrementalDigest(names);
+      this.#hashing.hashNextChunk();
     }
   }
 
   /** Returns null until the leader has applied every logged command, and has hashed the state that they have left. */
-  #tally(leader: Leader, typedIndex: Index): Tally | null {
+  #tally(leader: Leader): Tally | null {
     const { state, host, hasRunWithoutMachine } = this.#deps;
-    const index = Math.max(typedIndex, leader.firstIndex);
+    const index = leader.firstIndex;
     const digest = this.#digest;
-    if (digest === null || host.appliedIndex < index) return null;
+    if (!this.#isComparing || digest === null || host.appliedIndex < index) return null;
     const reports: ReportedState[] = [{ id: state.self.id, digest, hasRunWithoutMachine }];
     const awaited: Progress[] = [];
     // The leader has applied the log from its first entry, so no member can have a state that it lacks.
