@@ -29,7 +29,7 @@ import {
 } from "./format.ts";
 import { OpenSnapshot } from "./open-snapshot.ts";
 import type { KeyRecord } from "./record.ts";
-import { type Place, RecordMap } from "./record-map.ts";
+import { type KeyPlace, RecordMap } from "./record-map.ts";
 import { RecordReader, readKeyRecords } from "./snapshot.ts";
 
 /** A page ends before the item that would exceed this size, but always holds at least one item. */
@@ -149,7 +149,7 @@ export class KvMachine implements StateMachine {
   }
 
   /** Writes `value` at the key's `place`. A null `value` deletes the key. */
-  #replace(key: ByteString, place: Place, value: Uint8Array | null, revision: number): void {
+  #replace(key: ByteString, place: KeyPlace, value: Uint8Array | null, revision: number): void {
     const stored = this.#records.recordAt(place);
     this.#bytes += storedBytes(key, value) - bytesOfRecord(key, stored);
     if (stored !== null) for (const snapshot of this.#snapshots) snapshot.beforeChange(stored);
@@ -174,7 +174,7 @@ export class KvMachine implements StateMachine {
     return { type: "written", revision: index };
   }
 
-  #change(key: ByteString, place: Place, value: Uint8Array | null, revision: number): void {
+  #change(key: ByteString, place: KeyPlace, value: Uint8Array | null, revision: number): void {
     this.#replace(key, place, value, revision);
     this.#owner?.changed(key, value, revision);
   }
