@@ -207,14 +207,14 @@ test("an aborted read rejects with the reason at once, and is not repeated", asy
 test("the onResult hook of a command runs before the next command is encoded", async () => {
   const { client } = rig(() => ok());
   // Two such commands fill the window, so the third waits for the answer to the first.
-  const large = new Uint8Array(250_000);
+  const large = () => new Uint8Array(250_000);
   const steps: string[] = [];
   const submit = (name: string) => {
     const update = () => {
       steps.push(`encode ${name}`);
       return null;
     };
-    return client.submit(ownProposalOf(large, { update, onResult: () => steps.push(`note ${name}`) }), "store");
+    return client.submit(ownProposalOf(large(), { update, onResult: () => steps.push(`note ${name}`) }), "store");
   };
   await Promise.all([submit("release"), submit("other"), submit("put")]);
   expect(steps.slice(0, 4)).toEqual(["encode release", "encode other", "note release", "encode put"]);
