@@ -23,6 +23,7 @@ const SWEEP = "failover --case pause --election-timeout 150-300,500-1000 --nodes
 export const RUNS = {
   fleet: `${DEPLOYED} --case fleet-puts,fleet-locks,lock,fan-out`,
   deployed: `${DEPLOYED} --trials 1 --case puts,gets,memory,latency,lock-latency,large,hand-over`,
+  puts: "deployed --peers etcd,jetstream --runs 3 --seconds 2 --case puts,web-puts",
   signals: "deployed --peers etcd,jetstream --runs 3 --trials 1 --case kill,stop,term",
   idle: "deployed --peers etcd,jetstream --seconds 3 --case idle",
   neighbours: "neighbours --lines 100mbit --case reads,writes,watches,resumes,burst,locks",
@@ -80,6 +81,11 @@ const WITHOUT_FLOOR = [
   ["largest member", ["largest member after load, MiB", "负载之后最大成员的内存（MiB）"]],
 ];
 
+const PUTS = [
+  ["256 B, warm", ["puts/s, 256 concurrent", "每秒写入，256 个并发"]],
+  ["one put each", ["puts/s of a web server, 256 concurrent requests", "Web 服务器的每秒写入，256 个并发请求"]],
+];
+
 const SIGNALS = [
   ["kill -9, p50", ["writer's wait at `kill -9`, ms", "`kill -9` 时写入方的等待（毫秒）"]],
   ["SIGSTOP, p50", ["writer's wait at SIGSTOP, ms", "SIGSTOP 时写入方的等待（毫秒）"]],
@@ -101,11 +107,13 @@ function runOf(title) {
   return title.includes("64 connections") || title.includes("16 clients") ? "fleet" : "deployed";
 }
 
-const deployedRow = ([title, label, peers = STORES]) =>
-  row(label, runOf(title), [
+const peersRow = (run, [title, label, peers = STORES]) =>
+  row(label, run, [
     ...rates(title, "graft-ts"),
     ...PEERS.flatMap((peer) => (peers.includes(peer) ? rates(title, peer) : null)),
   ]);
+
+const deployedRow = (figure) => peersRow(runOf(figure[0]), figure);
 
 const floorRow = ([title, label]) =>
   row(
@@ -179,6 +187,10 @@ export const TABLES = {
     head: ["measure | graft-ts | etcd | JetStream | redlock", "指标 | graft-ts | etcd | JetStream | redlock"],
     rows: [...WITH_FLOOR, ...WITHOUT_FLOOR, ...IDLE].map(deployedRow),
     note: peerVersions,
+  },
+  puts: {
+    head: ["measure | graft-ts | etcd | JetStream | redlock", "指标 | graft-ts | etcd | JetStream | redlock"],
+    rows: PUTS.map((figure) => peersRow("puts", figure)),
   },
   floor: {
     head: [

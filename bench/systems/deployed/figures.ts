@@ -16,6 +16,7 @@ export const FIGURES = {
   idleMemory: cost("resident memory of an idle member", "MiB"),
   firstPuts: rate("256 concurrent puts of 256 B, right after the start"),
   puts: rate("256 concurrent puts of 256 B, warm"),
+  webPuts: rate("256 concurrent requests to a web server, one put each"),
   gets: rate("256 concurrent gets"),
   memory: cost("resident memory of the largest member", "MiB"),
   putP50: cost("one put at a time, p50"),

@@ -21,6 +21,7 @@ import { graftSystem } from "./graft.ts";
 import { jetStreamSystem } from "./jetstream.ts";
 import { redlockSystem } from "./redlock.ts";
 import { type Deployment, MEMBERS, type StoreClient } from "./system.ts";
+import { openWebServer } from "./web-server.ts";
 
 export const DEPLOYED_TURN = "deployed-turn";
 export const SYSTEMS = {
@@ -77,6 +78,11 @@ export const ROWS: Readonly<Record<string, (turn: Turn) => Promise<void>>> = {
     reportRate(turn, "firstPuts", await measure(warmUpMs(turn.seconds) / 2));
     await measure(warmUpMs(turn.seconds) / 2);
     reportRate(turn, "puts", await measure(1000 * turn.seconds));
+  },
+  async "web-puts"(turn) {
+    const server = await openWebServer(CONCURRENT, (number) => smallPuts(turn)(number, 0));
+    reportRate(turn, "webPuts", await afterWarmUp(turn, CONCURRENT, server.request));
+    server.close();
   },
   async gets(turn) {
     await measureDeployedCalls(turn.deployment, { callers: CONCURRENT, count: KEYS }, smallPuts(turn));

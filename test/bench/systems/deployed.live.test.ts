@@ -27,7 +27,7 @@ describe("the deployed benchmark", () => {
     ["floor", ["gets", "fleet-locks", "large"], ["fleetLocks", "largePuts"]],
     ["redlock", ["memory", "fleet-locks", "lock-latency"], ["fleetLocks", "lockP50"]],
     ["etcd", ["latency", "lock"], ["putP50", "putP99", "lock"]],
-    ["jetstream", ["large", "lock"], ["largePuts"]],
+    ["jetstream", ["web-puts", "large", "lock"], ["webPuts", "largePuts"]],
   ] as const)(
     "starts the system %s, and gets a positive value for each measurement that the system supports",
     { timeout: 120_000 },

@@ -6,6 +6,7 @@ import { benchTranslatorFor } from "../../../bench/harness/messages.ts";
 import { LongLine } from "../../../bench/systems/degraded/long-line.ts";
 import { SlowSyncs } from "../../../bench/systems/degraded/slow-syncs.ts";
 import { FIGURES } from "../../../bench/systems/deployed/figures.ts";
+import * as webServers from "../../../bench/systems/deployed/web-server.ts";
 import * as lines from "../../../bench/systems/neighbours/line.ts";
 import { goGraft, graftTs } from "../../../bench/systems/peers/elections.ts";
 import * as natsServers from "../../../src/lab/broker/nats-server.ts";
@@ -51,6 +52,14 @@ describe("`deployed`", () => {
       ...callFigures("firstPuts", "2560 /s", 100, 234.4),
       ...callFigures("puts", "2560 /s", 100, 234.4),
     });
+  });
+
+  test("shows the rate of a web server whose handlers each put once", async () => {
+    vi.spyOn(webServers, "openWebServer").mockImplementation(async (_, handle) => ({
+      request: async (number) => void (await handle(number)),
+      close: () => {},
+    }));
+    expect(await ofRow("web-puts")).toEqual(callFigures("webPuts", "2560 /s", 100, 234.4));
   });
 
   test("shows the median and the p99 of single puts", async () => {
