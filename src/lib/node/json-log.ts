@@ -16,10 +16,35 @@ export function jsonLog(base: object, level: LogLevel, write: (line: string) => 
     return (values: { readonly err?: unknown }, msg: string): void => {
       if (LOG_LEVELS.indexOf(name) < LOG_LEVELS.indexOf(level)) return;
       const err = values.err === undefined ? undefined : serializeError(values.err);
-      write(JSON.stringify({ level: number, time: hostWallMs(), ...base, ...values, err, msg }));
+      write(
+        JSON.stringify({ level: number, time: hostWallMs(), ...base, ...withoutTakenKeys(values, base), err, msg }),
+      );
     };
   };
   return { debug: at("debug"), info: at("info"), warn: at("warn"), error: at("error") };
+}
+
+/** Returns the options with which pino writes the same lines. */
+export const pinoOptions = (base: object, level: LogLevel) => ({
+  level,
+  base,
+  serializers: { err: serializeError },
+  formatters: { log: (values: object) => withoutTakenKeys(values, base) },
+});
+
+/** The keys that a logger writes besides those of its `base`. */
+const LINE_KEYS = ["level", "time", "msg"];
+
+/**
+ * Keeps the values of a line from repeating one of its own keys, such as `node`, which pino would write twice. Such a
+ * value is left out if it equals that of `base`, and otherwise its key gets a leading underscore.
+ */
+function withoutTakenKeys(values: object, base: object): Record<string, unknown> {
+  const own = new Map(Object.entries(base));
+  const entries = Object.entries(values).filter(([key, value]) => own.get(key) !== value);
+  return Object.fromEntries(
+    entries.map(([key, value]) => [own.has(key) || LINE_KEYS.includes(key) ? `_${key}` : key, value]),
+  );
 }
 
 /** Replaces pino's serializer of errors, which prints all their fields. */

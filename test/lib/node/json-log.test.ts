@@ -2,7 +2,7 @@
 import { pino } from "pino";
 import { expect, test } from "vitest";
 import { GraftError } from "../../../src/lib/errors.ts";
-import { jsonLog, serializeError } from "../../../src/lib/node/json-log.ts";
+import { jsonLog, pinoOptions, serializeError } from "../../../src/lib/node/json-log.ts";
 import { SECRET, UNREADABLE, WITH_SECRET } from "../../support/thrown-values.ts";
 
 const base = { cluster: "graft", node: "n1" };
@@ -15,11 +15,20 @@ test.each([
 ])("jsonLog writes the same line as pino for a record with %s", (_, err) => {
   const lines: object[] = [];
   const write = (line: string): void => void lines.push({ ...JSON.parse(line), time: 0 });
-  const inWorker = pino({ base, serializers: { err: serializeError } }, { write });
+  const inWorker = pino(pinoOptions(base, "warn"), { write });
   for (const log of [jsonLog(base, "warn", write), inWorker, pino({ base }, { write })])
     log.error({ err, term: 3 }, "stopped");
   expect(lines[0]).toEqual(lines[1]);
   expect(lines[0]).toMatchObject(lines[2] ?? []);
+});
+
+test("no value repeats or replaces a key of the line, in the main thread or in a worker", () => {
+  const lines: string[] = [];
+  const write = (line: string): void => void lines.push(line.trimEnd().replace(/"time":\d+/, '"time":0'));
+  for (const log of [jsonLog(base, "warn", write), pino(pinoOptions(base, "warn"), { write })])
+    log.warn({ cluster: "graft", node: "n2", level: 4, time: "late", msg: "other", term: 3 }, "hello");
+  const values = '"_node":"n2","_level":4,"_time":"late","_msg":"other","term":3';
+  expect(lines).toEqual(Array(2).fill(`{"level":40,"time":0,"cluster":"graft","node":"n1",${values},"msg":"hello"}`));
 });
 
 test.each([

@@ -16,7 +16,7 @@ import type { LinkFrame, NatsLink } from "../../nats/link.ts";
 import { connectionName } from "../../nats/link.ts";
 import { type OnceLog, onceLog, type TransportLog } from "../../nats/log.ts";
 import { DISCONNECTS, liveness } from "../../nats/subjects.ts";
-import type { NodeId } from "../../raft/core/types.ts";
+import type { NodeId, Term } from "../../raft/core/types.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { DetectorReport, HintSources } from "../../raft/ports/transport.ts";
 import { objectIn } from "../../wire/json.ts";
@@ -43,6 +43,8 @@ export interface FailureDetectorOptions {
 /** The peer whose heartbeats arrive. */
 interface Watched {
   readonly id: NodeId;
+  /** A leader that was really gone returns in a new term, so only a heartbeat of this term contradicts a 503. */
+  readonly term: Term;
   status: DetectorReport["noResponders"];
   /** The earliest time for the next attempt to prove the source. */
   nextProofMs: number;
@@ -84,10 +86,11 @@ export class FailureDetector {
     this.#watched = null;
   }
 
-  handleHeartbeat(id: NodeId): void {
-    if (this.#watched?.id !== id)
+  handleHeartbeat(id: NodeId, term: Term): void {
+    if (this.#watched?.id !== id || this.#watched.term !== term)
       this.#watched = {
         id,
+        term,
         status: "unproven",
         nextProofMs: Number.NEGATIVE_INFINITY,
         isMissed: false,
@@ -116,7 +119,7 @@ export class FailureDetector {
   #contradicted(watched: Watched): void {
     watched.isMissed = false;
     watched.status = "broken";
-    this.#logOnce("NATS reports no responders for a node that sends heartbeats", watched.id, { node: watched.id });
+    this.#logOnce("NATS reports no responders for a node that sends heartbeats", watched.id, { member: watched.id });
   }
 
   /** The server sends a 503 before it answers the ping that follows the probe. */

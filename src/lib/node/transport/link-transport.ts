@@ -142,7 +142,7 @@ export class LinkTransport implements Transport {
   }
 
   #receive(message: Message, handlers: TransportHandlers): void {
-    if (message.body.type === "heartbeat") this.#detector?.handleHeartbeat(message.from.id);
+    if (message.body.type === "heartbeat") this.#detector?.handleHeartbeat(message.from.id, message.term);
     handlers.onMessage(message);
   }
 

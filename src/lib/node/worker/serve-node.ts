@@ -10,7 +10,7 @@ import { pino } from "pino";
 import { queueMicrotask } from "../../platform/timers.ts";
 import { useThreadPool } from "../../storage/io.ts";
 import type { NodeEnvironment } from "../environment.ts";
-import { serializeError } from "../json-log.ts";
+import { pinoOptions } from "../json-log.ts";
 import { LeaseCell } from "../lease-cell.ts";
 import { NodeRuntime, type RuntimeObserver } from "../runtime.ts";
 import { installErrorTransfer, plainError } from "./error-transfer.ts";
@@ -24,10 +24,9 @@ export function serveNode(data: NodeWorkerData, environment: NodeEnvironment, ex
   if (ownsProcess === true) useThreadPool();
   const emit = (event: NodeEvent): void => events.postMessage(event);
   const base = { cluster: settings.clusterName, node: settings.nodeId };
-  const log = pino(
-    { level: logLevel, base, serializers: { err: serializeError } },
-    { write: (line: string) => emit({ type: "log", line: line.trimEnd() }) },
-  );
+  const log = pino(pinoOptions(base, logLevel), {
+    write: (line: string) => emit({ type: "log", line: line.trimEnd() }),
+  });
   const observer: RuntimeObserver = {
     onStarted: () => emit({ type: "started" }),
     onWait: (on) => emit({ type: "waits", on }),

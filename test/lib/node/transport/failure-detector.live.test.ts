@@ -39,7 +39,7 @@ describe("the failure detector", () => {
   test("sends no probe and reports no peer as gone if the option noResponders is off", async () => {
     const link = new PromptLink();
     const { detector, gone } = detectorOver(link, "n1", { ...ALL_HINTS, noResponders: false });
-    detector.handleHeartbeat("n2");
+    detector.handleHeartbeat("n2", 1);
     await turn();
     link.deserted.add(ALIVE);
     detector.probe("n2");
@@ -59,7 +59,7 @@ describe('a "no responders" answer to a liveness probe of the leader', () => {
   test("marks the leader as gone if an earlier probe did reach the leader", async () => {
     const link = new PromptLink();
     const { detector, gone } = detectorOver(link);
-    detector.handleHeartbeat("n2");
+    detector.handleHeartbeat("n2", 1);
     await turn();
     expect(detector.report).toMatchObject({ noResponders: "proven", probes: 1 });
     detector.probe("n2");
@@ -74,7 +74,7 @@ describe('a "no responders" answer to a liveness probe of the leader', () => {
     link.deserted.add("graft-alive.zy.n3");
     const { detector, gone } = detectorOver(link);
     detector.probe("n2");
-    detector.handleHeartbeat("n2");
+    detector.handleHeartbeat("n2", 1);
     detector.probe("n2");
     await turn();
     detector.probe("n3");
@@ -86,7 +86,7 @@ describe('a "no responders" answer to a liveness probe of the leader', () => {
     link.deserted.add(ALIVE);
     const { detector, clock, gone, logged } = detectorOver(link);
     for (let count = 0; count < 50; count += 1) {
-      detector.handleHeartbeat("n2");
+      detector.handleHeartbeat("n2", 1);
       detector.probe("n2");
       await turn();
       clock.pass(100);
@@ -101,7 +101,7 @@ describe('a "no responders" answer to a liveness probe of the leader', () => {
     link.deserted.add(ALIVE);
     const { detector, clock, gone } = detectorOver(link);
     const handle = async (): Promise<void> => {
-      detector.handleHeartbeat("n2");
+      detector.handleHeartbeat("n2", 1);
       await turn();
     };
     await handle();
@@ -119,25 +119,38 @@ describe('a "no responders" answer to a liveness probe of the leader', () => {
   test("is ignored if a heartbeat has already proved an earlier such answer wrong", async () => {
     const link = new PromptLink();
     const { detector, gone } = detectorOver(link);
-    detector.handleHeartbeat("n2");
+    detector.handleHeartbeat("n2", 1);
     await turn();
     link.deserted.add(ALIVE);
     detector.probe("n2");
-    detector.handleHeartbeat("n2");
+    detector.handleHeartbeat("n2", 1);
     detector.probe("n2");
     expect([gone, detector.report.noResponders]).toEqual([["n2"], "broken"]);
+  });
+
+  test("is not held against NATS when the leader returns in a later term", async () => {
+    const link = new PromptLink();
+    const { detector, gone, logged } = detectorOver(link);
+    detector.handleHeartbeat("n2", 1);
+    await turn();
+    link.deserted.add(ALIVE);
+    detector.probe("n2");
+    link.deserted.clear();
+    detector.handleHeartbeat("n2", 3);
+    await turn();
+    expect([gone, logged, detector.report.noResponders]).toEqual([["n2"], [], "proven"]);
   });
 
   test("is ignored if it belongs to an earlier connection", async () => {
     const link = new PromptLink();
     const { detector, gone } = detectorOver(link);
-    detector.handleHeartbeat("n2");
+    detector.handleHeartbeat("n2", 1);
     await turn();
     detector.reset();
     link.deserted.add(ALIVE);
     detector.probe("n2");
     expect(gone).toEqual([]);
-    detector.handleHeartbeat("n2");
+    detector.handleHeartbeat("n2", 1);
     link.deliver("_INBOX.test.*", NOTHING, "_INBOX.test.0-n2", true);
     expect([gone, detector.report.noResponders]).toEqual([[], "unproven"]);
   });
@@ -194,7 +207,7 @@ describe("over a broker", () => {
     const url = await brokerUrl();
     const n1 = await node(url, "n1");
     const n2 = await node(url, "n2");
-    n1.detector.handleHeartbeat("n2");
+    n1.detector.handleHeartbeat("n2", 1);
     await n1.link.flush();
     const { connection } = n2.link;
     expect(connection).toMatch(/^.+\/\d+$/);
@@ -218,7 +231,7 @@ describe("over a broker", () => {
       () => {},
     );
     await tap.flush();
-    n1.detector.handleHeartbeat("n2");
+    n1.detector.handleHeartbeat("n2", 1);
     await n1.link.flush();
     await n2.link.close();
     n1.detector.probe("n2");
