@@ -8,6 +8,13 @@ import type { Drill } from "./drill.ts";
 const SPLIT_VOTES_MAX = 3;
 /** A new leader waits this much longer than the old lease, for two clocks that drift by 1%. */
 const LEASE_FACTOR = 1.02;
+/** A leader holds its lease for this share of its length, from the heartbeat that a majority answers. */
+const HELD_SHARE = 0.9;
+
+/** No lease is promised if it may end before the answers arrive (docs/reference/timing.md, "The leader's lease"). */
+function isLeasePromised({ environment, steps, site }: Drill): boolean {
+  return steps.roundTripMs * (1 + site.driftMax) < HELD_SHARE * environment.cluster.configuration().leaseMs;
+}
 
 export async function crash(drill: Drill): Promise<void> {
   const { hopMs, roundTripMs } = drill.steps;
@@ -37,11 +44,9 @@ export async function freeze(drill: Drill): Promise<void> {
 
 export async function leaderTransfer(drill: Drill): Promise<void> {
   const { graft } = await drill.connect();
-  const { cluster } = drill.environment;
-  const hasLeases = cluster.configuration().leaseMs > 0;
   await drill.settle();
   // A leader that still waits for its own lease cannot spare its successor that wait.
-  const waivesLease = hasLeases && drill.leader.holdsLease;
+  const waivesLease = isLeasePromised(drill) && drill.leader.holdsLease;
   const target = drill.transfer();
   const isWritten = drill.track(graft.kv.put(drill.name, ""));
   await drill.within("a transfer of leadership", transferBound(drill), () => target.isLeader);
@@ -106,6 +111,6 @@ async function failOver(
   await drill.within(`the first write after a ${fault}`, write, isWritten);
   const lease = { "the old lease": drill.timerMs(LEASE_FACTOR * leaseMs), "a heartbeat round": commitMs };
   const holdsLease = (): boolean => cluster.leader?.holdsLease === true;
-  if (leaseMs > 0) await drill.within(`the leader's lease after a ${fault}`, lease, holdsLease, electedMs);
+  if (isLeasePromised(drill)) await drill.within(`the leader's lease after a ${fault}`, lease, holdsLease, electedMs);
   return victim;
 }
