@@ -8,6 +8,8 @@ export const SIMULATOR_EN = {
   peerGone: "{node} gets a hint that {peer} is gone",
   connectionEnded: "{node} learns that connection {connection} has ended",
   suspended: "{node} learns that its host was suspended",
+  diskFull: "{node} learns that its disk is full",
+  diskHasSpace: "{node} learns that its disk has space again",
   persistFailed: "{node}'s disk fails",
   stop: "{node} is stopped",
   propose: "{node} receives {count} {count|command|commands} to append",

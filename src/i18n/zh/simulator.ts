@@ -10,6 +10,8 @@ export const SIMULATOR_ZH: Readonly<Record<keyof typeof SIMULATOR_EN, string>> =
   peerGone: "{node} 得知 {peer} 处无人应答",
   connectionEnded: "{node} 得知连接 {connection} 已断开",
   suspended: "{node} 所在的机器休眠过",
+  diskFull: "{node} 得知自己的磁盘已满",
+  diskHasSpace: "{node} 得知自己的磁盘又有了空间",
   persistFailed: "{node} 的磁盘出错",
   stop: "{node} 停止",
   propose: "{node} 被要求追加 {count} 条命令",

@@ -17,7 +17,7 @@ const UNFINISHED = /\.new$/;
 const failing = (code: string): Error => Object.assign(new Error(`${code}: on purpose`), { code });
 
 /** Returns the error of a write, or null if the disk accepts the write. */
-export function writeError(disk: DiskCondition, path: string, data: Uint8Array): Error | null {
+export function writeError(disk: Pick<DiskCondition, "full">, path: string, data: Uint8Array): Error | null {
   if (!disk.full) return null;
   const needsSpace = UNFINISHED.test(path) || data.length > RESERVED_SPACE_BYTES || holdsCommand(data);
   return needsSpace ? failing("ENOSPC") : null;

@@ -74,6 +74,7 @@ export function putBody(wire: WireEnvelope, body: Body): void {
         syncMs: checkedCount(body.status?.syncMs ?? 0, "syncMs"),
         stateDigest: body.status?.stateDigest ?? "",
         ranWithoutMachine: body.status?.hasRunWithoutMachine === true,
+        diskFull: body.status?.isDiskFull === true,
       };
       return;
     case "timeoutNow":
@@ -220,6 +221,7 @@ function heartbeatAck(fields: Fields<"heartbeatAck">): HeartbeatAck {
     ...(memoryPercent > 0 && { memoryPercent }),
     ...(stateDigest !== "" && { stateDigest }),
     ...(fields.ranWithoutMachine && { hasRunWithoutMachine: true as const }),
+    ...(fields.diskFull && { isDiskFull: true as const }),
   };
   return { ...ack, status };
 }

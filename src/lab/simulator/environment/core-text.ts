@@ -37,6 +37,8 @@ export class CoreText {
         return this.#translate("wakes", { node });
       case "persisted":
         return this.#translate("persisted", { node, write: event.writeId });
+      case "diskSpace":
+        return this.#translate(event.isFull ? "diskFull" : "diskHasSpace", { node });
       case "propose":
         return this.#translate("propose", { node, count: event.proposals.length });
       case "readIndex":

@@ -3,6 +3,7 @@
  * reads. Each is an alarm, and is logged when it begins and when it ends. The monitor only reads the core's state.
  */
 import type { Lease } from "../../raft/core/effect.ts";
+import { majorityHasSpace } from "../../raft/core/extensions/full-disks.ts";
 import { heartbeatIntervalMs } from "../../raft/core/extensions/lease.ts";
 import { HUNG_SYNC_MS, ownSyncMs, pendingSyncMs, SLOW_SYNC_MS } from "../../raft/core/extensions/sync-time.ts";
 import { configurationIn, type ServerState } from "../../raft/core/state.ts";
@@ -75,7 +76,9 @@ export class SlownessMonitor {
     const isSyncing = !isDiskFull && pendingSyncMs(state, nowMs) > 0;
     this.#disk.sample(nowMs, isSyncing ? ownSyncMs(state, nowMs) : 0, SLOW_SYNC_MS);
     this.#lease.sample(nowMs, this.#roundTripMs, roundTripMsMax(state));
-    this.#queue.sample(nowMs, commandWaitMs(), COMMAND_WAIT_MS_MAX);
+    // Without space the commands wait however few they are.
+    const lacksSpace = isDiskFull || (state.role.name === "leader" && !majorityHasSpace(state, state.role, nowMs));
+    this.#queue.sample(nowMs, lacksSpace ? 0 : commandWaitMs(), COMMAND_WAIT_MS_MAX);
     this.#reads.sample(nowMs, readWaitMs(), READ_WAIT_MS_MAX);
   }
 

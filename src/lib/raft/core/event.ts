@@ -35,6 +35,8 @@ export type Event =
   | { readonly type: "connectionEnded"; readonly connection: string }
   /** Every write up to `writeId` is durable. */
   | { readonly type: "persisted"; readonly writeId: number }
+  /** The disk has become too full for entries, or has space again. */
+  | { readonly type: "diskSpace"; readonly isFull: boolean }
   /** The host was suspended and the monotonic clock stood still, so an unknown amount of time has passed. */
   | { readonly type: "suspended" }
   /** A write or fsync failed. The server stops and never retries (docs/internals/architecture.md, rule 6). */

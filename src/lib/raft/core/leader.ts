@@ -115,6 +115,7 @@ export function countHeartbeatAck(turn: Turn, leader: Leader, { from }: Message,
   progress.priority = ack.priority;
   if (ack.status !== undefined) progress.status = ack.status;
   else if (progress.status !== undefined && ack.round > 0) delete progress.status;
+  if (ack.status?.isDiskFull === true) progress.diskFullAtMs = turn.nowMs;
   renewLease(turn.state, leader);
   detectLostEntries(turn, leader, progress, ack);
 }

@@ -102,6 +102,8 @@ export interface FollowerStatus extends Preferences {
   readonly hasRunWithoutMachine?: true;
   /** How long a sync takes on the follower, in whole ms (`extensions/sync-time.ts`). Absent means 0. */
   readonly syncMs?: number;
+  /** The follower can store no entries for lack of space (`extensions/full-disks.ts`). */
+  readonly isDiskFull?: true;
 }
 
 /** The AppendEntries RPC of Figure 2. `entries` follow `prev` without a gap. */

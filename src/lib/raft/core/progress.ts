@@ -59,6 +59,8 @@ export interface Progress {
   priority: number;
   /** From the latest heartbeat acknowledgement. Absent if the follower has not responded yet. */
   status?: FollowerStatus;
+  /** When the follower last reported a full disk. Absent if it never has. */
+  diskFullAtMs?: number;
   /** A learner gets no entries before this time. */
   paceUntilMs: number;
   /** `pace` has accounted for the growth of the log up to this index, which may be fractional. */

@@ -123,6 +123,9 @@ function handle(turn: Turn, event: Event): void {
       return disconnect(turn);
     case "persisted":
       return persisted(turn, event.writeId);
+    case "diskSpace":
+      state.disk.isFull = event.isFull;
+      return;
     case "applied":
       state.appliedIndex = Math.max(state.appliedIndex, event.index);
       // The driver may have restored a newer snapshot than the one requested. Skip the entries that it covers, and no
@@ -334,6 +337,7 @@ function handleHeartbeat(turn: Turn, message: Message, { round, commitIndex, suc
     appliedIndex: state.appliedIndex,
     isReplaying,
     ...(syncMs > 0 && { syncMs }),
+    ...(state.disk.isFull === true && { isDiskFull: true as const }),
   };
   sendAfterHardState(turn, message.from.id, {
     ...ack,

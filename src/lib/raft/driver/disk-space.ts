@@ -4,7 +4,7 @@
  * Invariant: the node never acknowledges data that is not on disk. A leader refuses commands before they reach its log.
  * A follower drops AppendEntries messages that carry entries, as if the network had lost them, so the leader's send
  * window stays closed and the entries are resent. The follower also drops TimeoutNow. Heartbeats, votes and terms
- * continue to work. After a while a leader offers leadership to other nodes (see `leadership-offers.ts`).
+ * continue to work. A leader offers leadership to other nodes if they have space (see `leadership-offers.ts`).
  *
  * The log itself may be what fills the disk, and no snapshot becomes due while nothing is applied. So the node takes a
  * snapshot at once and compacts the log on disk up to its end. The trailing entries that are normally kept for slow

@@ -141,6 +141,8 @@ export class Driver {
       admission.beforeDrain();
       this.#checkWallClock(nowMs);
       for (const event of events) this.#step(event, nowMs);
+      // This follows the events, so that the core does not take a write that has waited for space for one that hangs.
+      this.#reportSpace(nowMs);
       for (const event of admission.take(nowMs)) this.#step(event, nowMs);
       if (firedAtMs !== null && isWakeDue(state, firedAtMs, nowMs)) this.#step({ type: "wake" }, nowMs);
       this.#takeApplied(nowMs);
@@ -161,6 +163,17 @@ export class Driver {
       diskSpace.watch();
       this.#deps.afterDrain?.(nowMs, diskSpace.full);
     });
+  }
+
+  #reportSpace(nowMs: number): void {
+    const isFull = this.#isDiskFull;
+    if (isFull !== (this.#deps.state.disk.isFull === true)) this.#step({ type: "diskSpace", isFull }, nowMs);
+  }
+
+  get #isDiskFull(): boolean {
+    const { diskSpace, snapshots } = this.#parts;
+    // Without a leader no chunk arrives, so the node would not notice that space has been freed.
+    return diskSpace.full || (snapshots.lacksSpaceToReceive && this.#announced.leader !== null);
   }
 
   #checkWallClock(nowMs: number): void {
@@ -400,13 +413,11 @@ export class Driver {
   report(): NodeReport {
     const { state, identity, storage, transport, clock } = this.#deps;
     const { clusterName, clusterId } = identity;
-    // Without a leader no chunk arrives, so the node would not notice that space has been freed.
-    const lacksSpaceForSnapshot = this.#parts.snapshots.lacksSpaceToReceive && this.#announced.leader !== null;
     return this.#counters.report(state, this.#announced, this.#parts.persister.durable, {
       clusterName,
       clusterId,
       syncs: this.#parts.persister.syncs,
-      diskFull: this.#parts.diskSpace.full || lacksSpaceForSnapshot,
+      diskFull: this.#isDiskFull,
       logBytes: storage.bytesOnDisk,
       traffic: transport.counters,
       detector: transport.detector,

@@ -3,10 +3,10 @@
  * block all writes.
  *
  * The first offer waits for one election timeout, because a snapshot may free space sooner. Offers then go to each
- * caught-up voter in turn. The leader does not know which voters have space, but a voter without space ignores the
- * offer (see `disk-space.ts`), so leadership does not circulate when all disks are full. Clients wait while an offer is
- * open, so the pause between offers doubles up to a limit.
+ * caught-up voter with space in turn, but only while a majority has space (`core/extensions/full-disks.ts`). Clients
+ * wait while an offer is open, so the pause between offers doubles up to a limit.
  */
+import { hasSpace, majorityHasSpace } from "../core/extensions/full-disks.ts";
 import { lastPosition } from "../core/log.ts";
 import { configurationIn, type Leader, progressOf, type ServerState } from "../core/state.ts";
 import type { NodeId } from "../core/types.ts";
@@ -39,7 +39,7 @@ export class LeadershipOffers {
       return;
     }
     this.#dueMs ??= nowMs + timing.electionTimeoutMaxMs;
-    if (nowMs < this.#dueMs) return;
+    if (nowMs < this.#dueMs || !majorityHasSpace(this.#state, role, nowMs)) return;
     const successors = candidates ?? caughtUpVoters(this.#state, role, nowMs);
     const successor = successors[this.#made % successors.length];
     if (successor === undefined) return;
@@ -55,12 +55,12 @@ export class LeadershipOffers {
   }
 }
 
-/** Returns the voters that have the whole log and have answered within an election timeout. */
+/** Returns the voters that have space and the whole log, and have answered within an election timeout. */
 const caughtUpVoters = (state: ServerState, leader: Leader, nowMs: number): NodeId[] =>
   configurationIn(state)
     .voters.filter((voter) => {
       const progress = progressOf(leader, voter);
       if (progress === undefined || nowMs - progress.answeredMs >= state.timing.electionTimeoutMinMs) return false;
-      return progress.matchIndex === lastPosition(state.log).index;
+      return hasSpace(state, progress, nowMs) && progress.matchIndex === lastPosition(state.log).index;
     })
     .map(({ id }) => id);

@@ -5,6 +5,8 @@
 import { expect, test } from "vitest";
 import { Rng } from "../../../../src/lab/rng.ts";
 import { SimulatedEnvironment } from "../../../../src/lab/simulator/environment/environment.ts";
+import { beginEpisode, FULL_SPEED } from "../../../../src/lab/simulator/faults/episodes.ts";
+import { stepTimesOf } from "../../../../src/lab/simulator/workloads/drills/bounds.ts";
 import { Drill } from "../../../../src/lab/simulator/workloads/drills/drill.ts";
 import { DRILL_NAMES, type DrillName, runDrills } from "../../../../src/lab/simulator/workloads/drills/drills.ts";
 import { crash } from "../../../../src/lab/simulator/workloads/drills/leadership.ts";
@@ -27,6 +29,7 @@ const PROMISES: Readonly<Record<DrillName, string>> = {
   trigger: "the start of a triggered run",
   shardMove: "the move of a shard whose work has returned",
   laggingFollower: "a follower's catching up",
+  fullDisks: " full disks took",
   largeWrites: "a queued large write",
   lastingCuts: "settling under lasting cuts",
 };
@@ -55,8 +58,17 @@ test.each(DRILL_NAMES)(
   },
 );
 
-/** The drills that have a time limit. lastingCuts counts terms instead, so mutants test that it can fail. */
-const TIMED_DRILLS = DRILL_NAMES.filter((name) => name !== "lastingCuts");
+test("with two full disks of three, the leader stays, and reads and locks go on", async () => {
+  let full = 0;
+  for (let seed = SEED; full !== 2; seed++) {
+    const { violations, timed } = await run("fullDisks", 0, seed);
+    expect(violations).toEqual([]);
+    full = Number(/a read with (\d) full disks/.exec(timed)[1]);
+  }
+});
+
+/** The drills whose time limit depends on the disks. Mutants test that the other two can fail. */
+const TIMED_DRILLS = DRILL_NAMES.filter((name) => name !== "lastingCuts" && name !== "fullDisks");
 
 test.each(TIMED_DRILLS)(
   "with very slow disks, the simulator reports that the timed operation %s has exceeded its time limit",
@@ -120,6 +132,35 @@ test("the time limit of a freeze allows for no repeated PreVote, because a froze
   const [{ what }] = (await run("freeze", 2000)).violations;
   expect(what).toMatch(/^failover after a freeze took longer than .* ms for the votes/);
   expect(what).not.toContain("a repeated PreVote");
+});
+
+/** A round trip between two nodes takes 132 ms here, and the time limits allow a little more. */
+const FAR_SITE: Setup = { ...SITE, distanceMs: 66, driftMax: 0 };
+/** The shortest lease of which 90% outlast the round trip that the limits allow. */
+const PROMISED_LEASE_MS = Math.floor(stepTimesOf(FAR_SITE).roundTripMs / 0.9) + 1;
+
+/** Freezes the leader of a cluster whose nodes are really `distanceMs` apart. Resolves to the violations and the trace. */
+async function freezeFarApart(leaseMs: number, distanceMs: number) {
+  const lines: string[] = [];
+  const setup = { ...FAR_SITE, distanceMs };
+  const environment = new SimulatedEnvironment(setup, new Rng(`drill ${SEED}`), (line) => lines.push(line));
+  beginEpisode({ environment, setup, rng: new Rng("episode") }, FULL_SPEED);
+  await environment.awaitFormation(environment.cluster.form(SITE.voters, leaseMs));
+  await runDrills(environment, FAR_SITE, ["freeze"]);
+  return { violations: environment.violations, trace: lines.join("\n") };
+}
+
+test("a freeze promises no lease of which 90% are shorter than a round trip", async () => {
+  const { violations, trace } = await freezeFarApart(140, 66);
+  expect(violations).toEqual([]);
+  expect(trace).toContain("timed: the first write after a freeze");
+});
+
+test("a freeze promises the shortest lease that outlasts a round trip, and the drill fails if the leader never holds it", async () => {
+  const kept = await freezeFarApart(PROMISED_LEASE_MS, 66);
+  expect(kept).toEqual({ violations: [], trace: expect.stringContaining("timed: the leader's lease after a freeze") });
+  const { violations } = await freezeFarApart(PROMISED_LEASE_MS, (0.9 * PROMISED_LEASE_MS) / 2 + 0.5);
+  expect(violations).toMatchObject([{ what: expect.stringMatching(/^the leader's lease after a freeze took longer/) }]);
 });
 
 /** Syncs may take 4 s here, so the drill `stepIn` draws an interval of four to eight minutes. */

@@ -146,6 +146,14 @@ test("commands that queue for seconds raise an alarm", () => {
   ]);
 });
 
+test("commands that wait for space raise no alarm about the clients' load", () => {
+  expect(monitored().run(6_000, { waitMs: 3_000, isFull: true })).toEqual([]);
+  const { run, state } = monitored();
+  // The leader has space, but the only follower that answers has none.
+  state.role.progress.get(b.id).diskFullAtMs = Number.POSITIVE_INFINITY;
+  expect(run(6_000, { waitMs: 3_000 })).toEqual([]);
+});
+
 test("reads that queue almost long enough to be refused raise an alarm, which ends when the wait gets shorter", () => {
   let waitMs = 450;
   const { run } = monitored(300, () => waitMs);

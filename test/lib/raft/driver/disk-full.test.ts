@@ -230,9 +230,6 @@ describe("when the leader's disk is full", () => {
   });
 
   test("the leader does not offer leadership to a follower that lacks entries", async () => {
-    const rig = await fullLeader();
-    lead(rig, timeouts(2)); // n3 does not answer.
-    expect(offered(rig)).toEqual(["n2"]);
     const behind = await readyLeader();
     behind.propose("a");
     behind.clock.settle();
@@ -240,6 +237,31 @@ describe("when the leader's disk is full", () => {
     behind.storage.full = true;
     pass(behind, timeouts(3));
     expect(offered(behind)).toEqual([]);
+  });
+
+  test("the leader offers nothing while a follower reports a full disk, and offers leadership once that has ended", async () => {
+    const rig = await fullLeader();
+    const status = { featureLevel: 1, leaseMs: 0, appliedIndex: 1, isReplaying: false, isDiskFull: true } as const;
+    for (let i = 0; i < timeouts(10); i += 1) {
+      lead(rig, 1);
+      rig.receive("n3", 1, { ...heartbeatAck(rig.sentOf("heartbeat").at(-1)?.body.round ?? 0, 1), status });
+    }
+    expect(offered(rig)).toEqual([]);
+    pass(rig, timeouts(1) + 1);
+    expect(offered(rig)).toEqual(["n2"]);
+  });
+
+  test("the leader offers nothing while one of its two followers is silent", async () => {
+    const rig = await fullLeader();
+    lead(rig, timeouts(10));
+    expect([offered(rig), rig.role]).toEqual([[], "leader"]);
+  });
+
+  test("a follower tells the leader that its disk is full", async () => {
+    const rig = await follower();
+    rig.storage.full = true;
+    for (const round of [2, 3]) rig.receive("n2", 1, { type: "heartbeat", round, commitIndex: 0 });
+    expect(rig.sentOf("heartbeatAck").at(-1)?.body.status).toMatchObject({ isDiskFull: true });
   });
 
   test("a follower whose disk is also full ignores the leader's TimeoutNow", async () => {

@@ -9,23 +9,30 @@ const PRESENCE_MS = 100;
 /** Some waits outlast the three seconds of one stream of grants. */
 const HOLD_MS_MAX = 4000;
 
-interface LockRequest {
+export interface LockRequest {
   isGranted(): boolean;
+  isLost(): boolean;
   release(): void;
 }
 
 /** Resolves when the request has reached the lock's queue. */
-async function request(drill: Drill, { graft }: DrillClient): Promise<LockRequest> {
+export async function requestLock(drill: Drill, { graft }: DrillClient): Promise<LockRequest> {
   let release: (() => void) | null = null;
+  let claimSignal: AbortSignal | null = null;
   const hold = ({ signal }: { readonly signal: AbortSignal }): Promise<void> =>
     new Promise((resolve) => {
       release = resolve;
+      claimSignal = signal;
       signal.addEventListener("abort", () => resolve());
     });
   const hasEnded = drill.track(graft.locks.request(drill.name, hold));
   // A client's commands keep their order.
   await drill.until("a request for a lock", drill.track(graft.kv.delete(drill.name)));
-  return { isGranted: () => hasEnded() || release !== null, release: () => release?.() };
+  return {
+    isGranted: () => hasEnded() || release !== null,
+    isLost: () => claimSignal?.aborted === true,
+    release: () => release?.(),
+  };
 }
 
 export async function lockHandOver(drill: Drill): Promise<void> {
@@ -33,10 +40,10 @@ export async function lockHandOver(drill: Drill): Promise<void> {
   const bound = { "the release": clientMs + commitMs, "the pushed grant": clientMs, "a new stream": readMs };
   const first = await drill.connect();
   const second = await drill.connect();
-  let holder = await request(drill, first);
+  let holder = await requestLock(drill, first);
   await drill.settle();
   // The second client waits twice on one stream.
-  const waiters = [await request(drill, second), await request(drill, first), await request(drill, second)];
+  const waiters = [await requestLock(drill, second), await requestLock(drill, first), await requestLock(drill, second)];
   for (const waiter of waiters) {
     await drill.sleep(drill.rng.scaled(1, Math.min(HOLD_MS_MAX, 40 * drill.site.timing.heartbeatMs)));
     holder.release();
@@ -73,8 +80,8 @@ async function killHolder(drill: Drill, releaseOnDisconnect: boolean): Promise<{
   const { site, steps, rng } = drill;
   const ttlMs = Math.ceil(Math.max(400, site.timing.electionTimeoutMaxMs, 4 * steps.writeMs) * rng.between(1, 2));
   const holder = await drill.connect({ ttlMs, releaseOnDisconnect });
-  await request(drill, holder);
-  const waiter = await request(drill, await drill.connect());
+  await requestLock(drill, holder);
+  const waiter = await requestLock(drill, await drill.connect());
   await drill.sleep((rng.unit() * ttlMs) / 3);
   await drill.settle();
   holder.process.kill();

@@ -10,6 +10,7 @@ import type { DrillSite } from "./bounds.ts";
 import { laggingFollower } from "./catch-up.ts";
 import { deadLease, disconnect, lockHandOver } from "./claims.ts";
 import { Drill } from "./drill.ts";
+import { fullDisks } from "./full-disks.ts";
 import { calls, clientClose, keyTtl, largeWrites } from "./keys.ts";
 import { lastingCuts } from "./lasting-cuts.ts";
 import { crash, freeze, leaderTransfer } from "./leadership.ts";
@@ -35,6 +36,7 @@ const DRILLS = {
   trigger,
   shardMove,
   laggingFollower,
+  fullDisks,
   largeWrites,
   lastingCuts,
 };
@@ -47,6 +49,7 @@ const VOTERS_MIN: Partial<Record<DrillName, number>> = {
   crash: 3,
   freeze: 3,
   laggingFollower: 3,
+  fullDisks: 3,
   leaderTransfer: 2,
   lastingCuts: 3,
 };

@@ -27,8 +27,10 @@ export interface ServerExtensions {
   disk: DiskHistory;
 }
 
-/** What a server remembers about the speed of its disk (`sync-time.ts`, `priority-suspension.ts`). */
+/** What a server knows about its disk (`sync-time.ts`, `priority-suspension.ts`, `full-disks.ts`). */
 interface DiskHistory {
+  /** Absent until the first event `diskSpace`. */
+  isFull?: boolean;
   /** How long the last sync took, and when it ended. */
   lastSyncMs: number;
   lastSyncAtMs: number;

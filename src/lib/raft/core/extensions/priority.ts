@@ -7,6 +7,7 @@ import { configurationIn, type Leader, progressOf } from "../state.ts";
 import { newTransfer } from "../transfer.ts";
 import type { Turn } from "../turn.ts";
 import { canServe } from "./apply-lag.ts";
+import { hasSpace, majorityHasSpace } from "./full-disks.ts";
 import { suspendPriority } from "./priority-suspension.ts";
 import { isOutpaced } from "./slow-leader.ts";
 import { isMuchSlower, ownSyncMs, reportedSyncMs } from "./sync-time.ts";
@@ -23,9 +24,9 @@ export function offerLeadership(turn: Turn, leader: Leader): void {
     const progress = progressOf(leader, voter);
     if (progress === undefined || !isBetterLeader(turn, leader, progress)) continue;
     if (successor !== null && progress.priority <= successor.priority) continue;
-    if (keepsUp(turn, leader, progress) && canServe(progress)) successor = progress;
+    if (keepsUp(turn, leader, progress) && canServe(progress) && hasSpace(state, progress, nowMs)) successor = progress;
   }
-  if (successor === null) return;
+  if (successor === null || !majorityHasSpace(state, leader, nowMs)) return;
   if (isOutpaced(leader)) suspendPriority(state, nowMs, "slowDisk");
   if (state.defersOffers === true) leader.offeredTo = successor.member.id;
   else leader.transfer = newTransfer(state, leader, successor.member.id, nowMs);

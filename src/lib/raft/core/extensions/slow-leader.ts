@@ -5,8 +5,10 @@
  * - A disk that *hangs* makes the leader step down after an election timeout.
  * - A disk that is *outpaced* in every sync for some seconds makes it hand over in the planned way (`priority.ts`).
  *   There is no hurry, because the followers' syncs commit the entries meanwhile.
+ * - A *full* disk confirms no write either. It counts as hanging only if a majority has space (`full-disks.ts`).
  */
 import { type Leader, quorumProgress, type ServerState } from "../state.ts";
+import { majorityHasSpace } from "./full-disks.ts";
 import { diskIsStalled, isMuchSlower, pendingSyncMs, reportedSyncMs } from "./sync-time.ts";
 
 /** Cloud volumes have spikes, so a hand-over needs this many slow syncs in a row, over at least this time. */
@@ -44,6 +46,7 @@ export const isOutpaced = ({ syncs }: Leader): boolean =>
  */
 export function leaderDiskHangs(state: ServerState, leader: Leader, nowMs: number): boolean {
   if (!diskIsStalled(state, nowMs)) return false;
+  if (state.disk.isFull === true && !majorityHasSpace(state, leader, nowMs)) return false;
   const pendingMs = pendingSyncMs(state, nowMs);
   return pendingMs > 2 * (leader.syncs?.peakMs ?? 0) && isMuchSlower(pendingMs, majoritySyncMs(state, leader, nowMs));
 }

@@ -6,8 +6,9 @@
 
 import type { Progress } from "../progress.ts";
 import { configurationIn, type Follower, type Leader, progressOf, type ServerState } from "../state.ts";
-import type { Index, NodeId } from "../types.ts";
+import type { NodeId } from "../types.ts";
 import { canServe } from "./apply-lag.ts";
+import { hasSpace } from "./full-disks.ts";
 import { isMuchSlower, reportedSyncMs } from "./sync-time.ts";
 
 /** Returns this server's position in the order, from 0. */
@@ -27,26 +28,28 @@ export function successorOf(state: ServerState, leader: Leader, nowMs: number): 
   for (const voter of configurationIn(state).voters) {
     const progress = progressOf(leader, voter);
     if (progress === undefined || nowMs - progress.answeredMs >= state.timing.electionTimeoutMinMs) continue;
-    if (successor === null || isBetterSuccessor(progress, successor, state.commitIndex)) successor = progress;
+    if (successor === null || isBetterSuccessor(state, progress, successor, nowMs)) successor = progress;
   }
   return successor?.member.id ?? null;
 }
 
 /**
  * Compares two voters. In order of importance, the better successor:
- * 1. is not replaying its log;
- * 2. has a much faster disk;
- * 3. has all committed entries;
- * 4. responded more recently, since the other voter may be down;
- * 5. is in stream mode. Just after an election nobody has responded yet, but the servers that voted for this leader are
+ * 1. has space on its disk;
+ * 2. is not replaying its log;
+ * 3. has a much faster disk;
+ * 4. has all committed entries;
+ * 5. responded more recently, since the other voter may be down;
+ * 6. is in stream mode. Just after an election nobody has responded yet, but the servers that voted for this leader are
  *    up, and they start in stream mode;
- * 6. has the higher priority.
+ * 7. has the higher priority.
  */
-function isBetterSuccessor(one: Progress, other: Progress, commitIndex: Index): boolean {
-  const isCaughtUp = ({ matchIndex }: Progress): number => (matchIndex >= commitIndex ? 1 : 0);
+function isBetterSuccessor(state: ServerState, one: Progress, other: Progress, nowMs: number): boolean {
+  const isCaughtUp = ({ matchIndex }: Progress): number => (matchIndex >= state.commitIndex ? 1 : 0);
   const isStreamedTo = ({ mode }: Progress): number => (mode === "stream" ? 1 : 0);
   const isSlower = (a: Progress, b: Progress): number => Number(isMuchSlower(reportedSyncMs(a), reportedSyncMs(b)));
   const advantage =
+    Number(hasSpace(state, one, nowMs)) - Number(hasSpace(state, other, nowMs)) ||
     Number(canServe(one)) - Number(canServe(other)) ||
     isSlower(other, one) - isSlower(one, other) ||
     isCaughtUp(one) - isCaughtUp(other) ||

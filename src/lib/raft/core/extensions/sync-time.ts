@@ -39,10 +39,11 @@ export const reportedSyncMs = ({ status }: Progress): number => status?.syncMs ?
 
 /**
  * Call this before the confirmation of `writeId` changes the state. Returns the duration of the sync, or null if the
- * write only held messages back and needed none.
+ * write only held messages back and needed none, or has waited for space.
  */
 export function measureSync(state: ServerState, writeId: number, nowMs: number): number | null {
   const { disk, log, durableWriteId, hardStateWriteId } = state;
+  if (disk.isFull === true) return null;
   const hadEntries = (log.writes[0]?.writeId ?? Number.POSITIVE_INFINITY) <= writeId;
   if (!hadEntries && hardStateWriteId <= durableWriteId) return null;
   disk.lastSyncMs = pendingSyncMs(state, nowMs);
