@@ -4,7 +4,7 @@ import type { TrialTime } from "../../src/lab/timing/trial-time.ts";
 import { WritingClient } from "../../src/lab/timing/writing-client.ts";
 import { connectKv } from "../../src/lib/client/session/connect.ts";
 import { CLUSTER } from "./program.ts";
-import { DEADLINE_MS, unlessAborted } from "./waits.ts";
+import { abandonOnAbort, DEADLINE_MS } from "./waits.ts";
 
 const VALUE = new Uint8Array(256).fill(7);
 const KEYS = 64;
@@ -60,7 +60,7 @@ export async function runLiveTrials(
   try {
     if (!isIdle) client = await startWriter(cluster.servers, cluster.trials.time);
     const plan = { fault, writer: client?.writer, needsLease: cluster.canHoldLease, patienceMs: DEADLINE_MS };
-    const next = (): Promise<Trial> => unlessAborted(runTrial(cluster.trials, plan), signal);
+    const next = (): Promise<Trial> => abandonOnAbort(runTrial(cluster.trials, plan), signal);
     await next();
     for (let done = 0; done < count && !signal.aborted; done += 1) onTrial(await next());
   } finally {

@@ -6,7 +6,7 @@ import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { type BrokerHandle, openBroker } from "../../src/lab/cluster/broker-handle.ts";
-import type { ElectionEvent, KnownLeader, TrialCluster } from "../../src/lab/timing/trial.ts";
+import type { KnownLeader, TrialCluster, TrialEvent } from "../../src/lab/timing/trial.ts";
 import { RealTime } from "../../src/lab/timing/trial-time.ts";
 import { DEFAULT_TIMING } from "../../src/lib/raft/core/types.ts";
 import type { BenchCluster } from "./live-trials.ts";
@@ -140,7 +140,7 @@ export class ProcessCluster implements BenchCluster {
     return healthyUnder(this.#ids, await Promise.all(this.#ids.map((id) => this.#report(id))));
   }
 
-  #observe(onEvent: (event: ElectionEvent) => void): () => void {
+  #observe(onEvent: (event: TrialEvent) => void): () => void {
     const listener = ({ node, message }: NodeMessage): void => {
       if (message.type === "campaigns" || message.type === "leads" || message.type === "leased")
         onEvent({ type: message.type, node, term: message.term, atMs: localMs(message.sharedMs) });

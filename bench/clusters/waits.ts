@@ -6,7 +6,7 @@ export const DEADLINE_MS = 60_000;
 export const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** Settles like `promise`, or rejects as soon as `signal` is aborted. */
-export async function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
+export async function abandonOnAbort<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
   let stop = (): void => undefined;
   const aborted = new Promise<never>((_, reject) => {
     stop = () => reject(signal.reason);
@@ -27,7 +27,7 @@ export async function withDeadline<T>(what: string, promise: Promise<T>, signal:
     timer = setTimeout(() => reject(new Error(`waited ${DEADLINE_MS} ms for ${what}`)), DEADLINE_MS);
   });
   try {
-    return await unlessAborted(Promise.race([promise, late]), signal);
+    return await abandonOnAbort(Promise.race([promise, late]), signal);
   } finally {
     clearTimeout(timer);
   }

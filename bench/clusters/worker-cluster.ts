@@ -5,7 +5,8 @@ import { type Cluster, startChecked } from "../../src/lab/cluster/cluster.ts";
 import { type ClusterOptions, checkOptions } from "../../src/lab/cluster/options.ts";
 import { canHoldLease, NO_CONDITIONS, type TimingConditions } from "../../src/lab/timing/conditions.ts";
 import { LiveTrialCluster } from "../../src/lab/timing/live-cluster.ts";
-import { failOver, type KnownLeader, TrialTimeout } from "../../src/lab/timing/trial.ts";
+import { clientSiteOf } from "../../src/lab/timing/site-plan.ts";
+import { failOver, type KnownLeader, settleWithLeaderIn, TrialTimeout } from "../../src/lab/timing/trial.ts";
 import { cappedHeartbeatMs } from "../../src/lib/raft/core/extensions/lease.ts";
 import type { HintSources } from "../../src/lib/raft/ports/transport.ts";
 import type { BenchCluster } from "./live-trials.ts";
@@ -44,7 +45,7 @@ export class WorkerCluster implements BenchCluster {
   readonly #server: NatsServer | null;
   readonly #closed: AbortController;
 
-  /** Resolves once the cluster has a leader. */
+  /** Resolves once the cluster has a leader. With sites, that leader stands in the first one. */
   static async open(given: WorkerClusterOptions): Promise<WorkerCluster> {
     const { nodes, broker, hints, conditions = NO_CONDITIONS, ...options } = given;
     const isOwn = broker === "plain" || broker === "metered";
@@ -56,6 +57,7 @@ export class WorkerCluster implements BenchCluster {
       const checked = checkOptions({
         ...options,
         ...nats,
+        ...conditions.layout,
         size: nodes,
         name: CLUSTER,
         logLevel: "silent",
@@ -65,10 +67,15 @@ export class WorkerCluster implements BenchCluster {
       await cluster.waitForLeader(LONG_WAIT);
       const closed = new AbortController();
       const heartbeatMs = cappedHeartbeatMs(checked.fullTiming.heartbeatMs, checked.leaseMs);
+      const trials = await LiveTrialCluster.open(cluster, { heartbeatMs, conditions, signal: closed.signal });
+      const { layout } = conditions;
+      if (layout && (await settleWithLeaderIn(trials, { patienceMs: DEADLINE_MS, needsLease: false })) === null)
+        throw new TrialTimeout(trials.time, DEADLINE_MS, "a leader in the first site");
+      const access = await (layout ? cluster.site(clientSiteOf(layout)) : cluster).access();
       return new WorkerCluster({
         cluster,
-        trials: await LiveTrialCluster.open(cluster, { heartbeatMs, conditions, signal: closed.signal }),
-        servers: (await cluster.access()).nats.servers,
+        trials,
+        servers: access.nats.servers,
         canHoldLease: canHoldLease(checked.leaseMs, conditions),
         server,
         closed,

@@ -7,16 +7,26 @@
  */
 
 import { findNatsServer } from "../../src/lab/broker/nats-server.ts";
+import type { SiteLayout } from "../../src/lab/faults/sites.ts";
+import { canHoldLease } from "../../src/lab/timing/conditions.ts";
+import { leaderSiteOf, survivesLossOf } from "../../src/lab/timing/site-plan.ts";
 import { type LeaderFailure, type Trial, type TrialFault, withRest } from "../../src/lab/timing/trial.ts";
 import { type LiveCase, runLiveTrials } from "../clusters/live-trials.ts";
 import { ProcessCluster } from "../clusters/process-cluster.ts";
 import { WorkerCluster, type WorkerClusterOptions } from "../clusters/worker-cluster.ts";
-import { type BenchBroker, type BenchOptions, isGiven, sizeOf } from "../harness/arguments.ts";
+import {
+  type BenchBroker,
+  type BenchOptions,
+  isGiven,
+  layoutOfRun,
+  sizeOf,
+  valuesOfRun,
+} from "../harness/arguments.ts";
 import type { Bench, BenchRun } from "../harness/bench.ts";
 import type { CaseTitle } from "../harness/label.ts";
 import { type LatencyChart, latencyPicture } from "../harness/latency-picture.ts";
 import { benchText } from "../harness/messages.ts";
-import type { BenchSetting } from "../harness/setting.ts";
+import { type BenchSetting, withDefaults } from "../harness/setting.ts";
 import { contestElections } from "../systems/peers/election-contest.ts";
 import { stepDurationsOf } from "./estimate.ts";
 import { recordFailover, recordPhases, TO_LEADER } from "./failover-record.ts";
@@ -96,13 +106,14 @@ const CASES: Readonly<Record<string, FailoverCase>> = {
   "timeout-50": byTimeout(50, 100, 10),
   "timeout-12": byTimeout(12, 24, 3),
   "pause-idle": workers(benchText("failover.pause-idle"), failing("pause"), { isIdle: true }),
+  "site-loss": workers(benchText("failover.site-loss"), failing("site-loss")),
 };
 
 /**
  * The cases in which writes reach the followers until the leader falls silent. In "cut-in" they do not, because the
  * leader goes on with heartbeats alone until it steps down.
  */
-const BUSY_CASES = ["pause", "cut-out"];
+const BUSY_CASES = ["pause", "cut-out", "site-loss"];
 /** The cases in which NATS reports the leader's closed connection. */
 const REPORTED_CASES = ["crash", "nats-lost"];
 /** The cases in which a follower's probe finds that the leader has no subscription any more. */
@@ -125,13 +136,21 @@ export const failover: Bench = {
   sync: "fdatasync of each batch on every node",
   hasTable: true,
   hasHistogram: FAILOVER_CHART.shows,
-  waitsFor: "lease",
+  waitsFor: "stableLeader",
+  refusesSites,
   run: benchFailover,
   caveats: failoverCaveats,
   picture: latencyPicture(FAILOVER_CHART),
   sweep: { chart: FAILOVER_CHART, estimateMs: estimateFailoverMs },
   simulation: simulatedFailover,
 };
+
+function refusesSites(name: string, layout: SiteLayout | undefined): CaseTitle | null {
+  if (layout === undefined) return name === "site-loss" ? benchText("usage.needsSites") : null;
+  if (PROBED_CASES.includes(name)) return benchText("usage.caseWithoutSites", { name });
+  const site = leaderSiteOf(layout);
+  return name === "site-loss" && !survivesLossOf(layout, site) ? benchText("usage.criticalSite", { site }) : null;
+}
 
 export function failoverCaveats(options: BenchOptions): CaseTitle[] {
   const hasHeartbeat = isGiven(options, "heartbeat");
@@ -145,6 +164,11 @@ export function failoverCaveats(options: BenchOptions): CaseTitle[] {
   if (isGiven(options, "election-timeout") && probed.length > 0)
     caveats.push(benchText("caveat.probed", { cases: probed.join(",") }));
   if (hasHeartbeat) caveats.push(benchText("caveat.heartbeat"));
+  const layout = layoutOfRun(options);
+  if (layout !== undefined && !survivesLossOf(layout, leaderSiteOf(layout)))
+    caveats.push(benchText("caveat.criticalSite", { site: leaderSiteOf(layout) }));
+  const settings = valuesOfRun(options).map(withDefaults);
+  if (settings.some((values) => !canHoldLease(values.leaseMs, values))) caveats.push(benchText("caveat.noLease"));
   return caveats;
 }
 

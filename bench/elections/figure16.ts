@@ -25,7 +25,7 @@ import type { Cluster } from "../../src/lab/cluster/cluster.ts";
 import { failOver, type Trial } from "../../src/lab/timing/trial.ts";
 import { connectKv } from "../../src/lib/client/session/connect.ts";
 import { CLUSTER } from "../clusters/program.ts";
-import { DEADLINE_MS, pause, unlessAborted } from "../clusters/waits.ts";
+import { abandonOnAbort, DEADLINE_MS, pause } from "../clusters/waits.ts";
 import { WorkerCluster } from "../clusters/worker-cluster.ts";
 import { sizeOf } from "../harness/arguments.ts";
 import type { Bench, BenchRun } from "../harness/bench.ts";
@@ -152,12 +152,12 @@ async function trialOf(
   const plan = { fault, needsLease: false, patienceMs: DEADLINE_MS };
   for (;;) {
     await cluster.link(null, null).delay(...delayMs, LASTING);
-    const leader = await unlessAborted(trialCluster.healthy(), signal);
+    const leader = await abandonOnAbort(trialCluster.healthy(), signal);
     try {
       await leaveBehind(cluster, leader.node, write);
       // Wait until a heartbeat has reset all timers, and then for a random part of the interval.
       await pause((1 + Math.random()) * trials.heartbeatMs + delayMs[1]);
-      if (trials.isStillLeader(leader)) return await unlessAborted(failOver(trials, leader, plan), signal);
+      if (trials.isStillLeader(leader)) return await abandonOnAbort(failOver(trials, leader, plan), signal);
     } finally {
       await cluster.heal();
       await cluster.node(leader.node).restart();

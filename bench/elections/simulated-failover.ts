@@ -23,6 +23,7 @@ const CASES = {
   "cut-out": { failure: "cut-out" },
   "cut-in": { failure: "cut-in" },
   "nats-lost": { failure: "nats-lost" },
+  "site-loss": { failure: "site-loss" },
   "pause-idle": { failure: "pause", isIdle: true },
 } satisfies Record<string, Pick<FailoversTask, "failure" | "isIdle">>;
 type CaseName = keyof typeof CASES;

@@ -5,6 +5,8 @@ import { fileName, optionalFlag, parseOneOf, required, wholeNumber } from "../..
 import { type Flag, valueFlag } from "../../src/cli/args/flags.ts";
 import { GivenValues } from "../../src/cli/args/given-values.ts";
 import { problemSentence, UsageError, usageError } from "../../src/cli/args/usage.ts";
+import { measuredSitesOf, sizeOfSites } from "../../src/cli/commands/timing/arguments.ts";
+import type { SiteLayout } from "../../src/lab/faults/sites.ts";
 import { toHalfWidth } from "../../src/lib/platform/full-width.ts";
 import {
   ALL_BENCH_FLAGS,
@@ -58,6 +60,8 @@ export interface BenchOptions {
   readonly simulated?: true;
 }
 
+type Refusal = ReturnType<typeof benchText>;
+
 /** What a benchmark says about its options. */
 export interface BenchDefaults {
   /** The default of `--trials`, chosen for a run of about a minute. */
@@ -72,6 +76,8 @@ export interface BenchDefaults {
   readonly cases: readonly string[];
   /** The cases that can run with a `setting`, if not all can. */
   readonly casesWithSetting?: readonly string[];
+  /** Returns why the case cannot run with these sites, or without sites. Returns null if it can. */
+  refusesSites?(name: string, layout: SiteLayout | undefined): Refusal | null;
   /** The default of `--seconds`, if it is not 3. */
   readonly seconds?: number;
   /** What each trial waits for. A setting with which that cannot happen is not measured. */
@@ -134,6 +140,7 @@ export function benchRequestOf(name: string, bench: BenchDefaults, typed: Readon
   const liveOnly = ["broker", "peers"].find((flag) => given.has(flag));
   if (simulation !== undefined && liveOnly !== undefined)
     throw usageError(benchText("usage.notSimulated", { option: liveOnly }));
+  if (given.has("sites") && options.broker !== "embedded") throw usageError(benchText("usage.sitesEmbedded"));
   if (given.has("peers") && name !== "deployed" && name !== "scale") refuseBesidePeers(given, options);
   const path = (flag: string): string | null => optionalFlag(given, flag, fileName);
   return { name, options, out: path("out"), against: path("against"), cpuProf: path("cpu-prof") };
@@ -181,6 +188,10 @@ function flagOfBench<Value>(
 
 function sizesOf(given: GivenValues, bench: BenchDefaults): readonly number[] {
   const limits = { min: bench.nodesMin, max: NUMBER_LIMITS.nodes.max };
+  // `--rtt` may be a list here. It is checked for each of its values later.
+  const withoutRtt = new Map([...given.typed].filter(([option]) => option !== "rtt"));
+  const layout = measuredSitesOf(new GivenValues(withoutRtt, given.flags, {}));
+  if (layout !== null) return [sizeOfSites(layout, limits)];
   const takesList = bench.acceptsManySizes || bench.sweep !== undefined;
   const allowed = benchText(takesList ? "allowed.numbers" : "allowed.number", limits);
   const parse = (text: string): number[] | null => {
@@ -203,11 +214,19 @@ function settingsOf(given: GivenValues, bench: BenchDefaults, sizes: readonly nu
 const firstSettingOf = ({ setting, sweep }: Settings): BenchSetting | undefined =>
   setting ?? sweep?.combinations[0]?.setting;
 
+/** All settings of a run have the same sites, though their round trips may differ. */
+export const layoutOfRun = (settings: Settings): SiteLayout | undefined =>
+  firstSettingOf(settings)?.cluster.conditions.layout;
+
 function casesOf(given: GivenValues, bench: BenchDefaults, settings: Settings): readonly string[] {
   const simulation = given.has("simulated") ? bench.simulation : undefined;
   const names = simulation?.cases ?? (firstSettingOf(settings) && bench.casesWithSetting) ?? bench.cases;
   const allowed = benchText(simulation ? "allowed.simulatedCases" : "allowed.names", { names: names.join(", ") });
-  return flagOfBench(given, "case", someOf(names), allowed) ?? names;
+  const refusalOf = (name: string): Refusal | null => bench.refusesSites?.(name, layoutOfRun(settings)) ?? null;
+  const chosen = flagOfBench(given, "case", someOf(names), allowed);
+  const [refusal] = chosen?.flatMap((name) => refusalOf(name) ?? []) ?? [];
+  if (refusal !== undefined) throw usageError(refusal);
+  return chosen ?? names.filter((name) => refusalOf(name) === null);
 }
 
 /**

@@ -70,7 +70,7 @@ export function counterpartOf(one: Recorded, now: EarlierResult, earlier: Earlie
 function measurementOf(name: string, { bench, options, varied }: EarlierResult): string {
   const isList = (option: unknown): boolean => Array.isArray(option) && option.length > 1;
   // With flags, `election` restarts the nodes of one process, which cannot be compared with its cold start.
-  const withoutFlags = name.replace(/, --[^:]*/, bench === "election" ? ", restart" : "");
+  const withoutFlags = name.replace(/, --.*?(?=: |$)/, bench === "election" ? ", restart" : "");
   const patterns = [
     /, (embedded|nats-server|simulated)(?=[,:]|$)/,
     /\d+ (?=cores busy)/,

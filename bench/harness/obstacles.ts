@@ -2,28 +2,34 @@
 import { problemSentence, type UsageProblem, usageError } from "../../src/cli/args/usage.ts";
 import type { Language } from "../../src/i18n/language.ts";
 import { translatorFor } from "../../src/i18n/messages.ts";
-import { holderMarginMs, timingProblem } from "../../src/lib/raft/core/types.ts";
+import { usedHeartbeatMs } from "../../src/lab/timing/conditions.ts";
+import { leaderSiteOf, quorumRttMs } from "../../src/lab/timing/site-plan.ts";
+import { timingProblem } from "../../src/lib/raft/core/types.ts";
 import { benchText } from "./messages.ts";
 import type { BenchSetting } from "./setting.ts";
 
-/** What each trial of a benchmark waits for: a leader, or also that leader's lease. */
-export type TrialGoal = "leader" | "lease";
+/** What each trial of a benchmark waits for: an election, or a leader that stays in office. */
+export type TrialGoal = "election" | "stableLeader";
 
 /** Each obstacle names only the flags that cause it, so the settings that share one get the same sentence. */
 export function obstaclesOf(nodes: number, setting: BenchSetting | undefined, goal?: TrialGoal): UsageProblem[] {
   if (setting === undefined) return [];
   const { timing, leaseMs, conditions } = setting.cluster;
-  const { heartbeatMs, electionTimeoutMinMs: minMs } = timing;
+  const { heartbeatMs, electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs } = timing;
   const obstacles: UsageProblem[] = [];
   if (timingProblem(timing) === "heartbeatTooSlow")
     obstacles.push({ type: "heartbeatTooSlow", heartbeatMs, minMs, limitMs: Math.floor(minMs / 3) });
   if (goal === undefined || nodes === 1) return obstacles;
   if (conditions.loss === 1)
     obstacles.push(usageError(benchText("usage.allLost", { flags: flagsAmong(setting, ["loss"]) })).problem);
-  // A lease runs from the sending of a heartbeat, and begins only when the responses have arrived.
-  if (goal === "lease" && conditions.rttMs >= leaseMs - holderMarginMs(leaseMs)) {
-    const flags = flagsAmong(setting, ["election-timeout", "lease", "rtt"]);
-    obstacles.push(usageError(benchText("usage.noLease", { flags, leaseMs })).problem);
+  const { layout } = conditions;
+  const rttMs = layout ? quorumRttMs(layout, leaderSiteOf(layout)) : conditions.rttMs;
+  // At each heartbeat, a leader steps down if the last one that a majority has answered is too old.
+  const intervalMs = usedHeartbeatMs({ heartbeatMs, leaseMs });
+  const answeredAgoMs = (Math.floor(rttMs / intervalMs) + 1) * intervalMs;
+  if (goal === "stableLeader" && answeredAgoMs >= maxMs) {
+    const flags = flagsAmong(setting, ["election-timeout", "heartbeat", "rtt"]);
+    obstacles.push(usageError(benchText("usage.noLeader", { flags, maxMs })).problem);
   }
   return obstacles;
 }

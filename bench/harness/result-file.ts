@@ -15,6 +15,7 @@
  * it is read, and an unknown format is refused.
  */
 
+import { type SiteLayout, siteLayoutOf } from "../../src/lab/faults/sites.ts";
 import type { BenchOptions } from "./arguments.ts";
 import { NUMBER_LIMITS } from "./flags.ts";
 import { type Recorded, SHARE_UNIT } from "./record.ts";
@@ -95,11 +96,20 @@ function valuesIn({ nodes, setting = { cluster: {} } }: Readonly<Record<string, 
 }
 
 function parseValues(values: unknown): SettingValues {
-  const object = plainObject(values, "a setting");
+  const { layout, ...object } = plainObject(values, "a setting");
   return {
     ...Object.fromEntries(Object.keys(object).map((key) => [key, number(object, key)])),
     nodes: number(object, "nodes"),
+    ...(layout !== undefined && { layout: parseLayout(layout) }),
   };
+}
+
+function parseLayout(value: unknown): SiteLayout {
+  const entriesOf = (key: keyof SiteLayout): [string, number][] =>
+    Object.entries(plainObject(plainObject(value, "layout")[key], key)).map(([name, one]) => [name, finite(one, name)]);
+  const layout = siteLayoutOf(entriesOf("sites"), entriesOf("rttMs"));
+  if ("problem" in layout) throw new TypeError(`the layout is invalid at ${JSON.stringify(layout.value)}`);
+  return layout;
 }
 
 /** A share of version 0.6.0 does not say how many trials it was taken from, so `plannedTrials` stand in. */

@@ -14,6 +14,7 @@ import {
   timingFlag,
 } from "../../src/cli/commands/timing/arguments.ts";
 import { heartbeatCell, lossPercentOf } from "../../src/cli/commands/timing/report.ts";
+import { roundTripsText, sitesText } from "../../src/cli/commands/timing/sites.ts";
 import { DEFAULT_SETTING, heartbeatsToTry } from "../../src/lab/timing/choice.ts";
 import {
   NO_CONDITIONS,
@@ -32,7 +33,7 @@ export interface BenchSetting {
   readonly cluster: { readonly timing: Timing; readonly leaseMs: number; readonly conditions: TimingConditions };
 }
 
-/** A size and a setting as plain numbers. Only `nodes` is present if no flag of a setting was typed. */
+/** A size and a setting as plain values. Only `nodes` is present if no flag of a setting was typed. */
 export interface SettingValues extends Partial<TimingSetting & TimingConditions> {
   readonly nodes: number;
   /** The interval at which heartbeats were sent. It is less than `heartbeatMs` if the lease caps it. */
@@ -42,7 +43,7 @@ export interface SettingValues extends Partial<TimingSetting & TimingConditions>
 /** The flags that take lists, in the order of their columns. */
 export const SWEPT_FLAGS = ["election-timeout", "heartbeat", "nodes", "rtt", "loss", "sync"] as const;
 export type SweptFlag = (typeof SWEPT_FLAGS)[number];
-export type FlagTexts = Readonly<Record<SweptFlag | "lease" | "jitter" | "pause" | "pause-every", string>>;
+export type FlagTexts = Readonly<Record<SweptFlag | "sites" | "lease" | "jitter" | "pause" | "pause-every", string>>;
 
 export const isSweptFlag = (name: string): name is SweptFlag => SWEPT_FLAGS.some((flag) => flag === name);
 
@@ -119,7 +120,8 @@ export function flagTextsOf(values: SettingValues): FlagTexts {
     heartbeat: heartbeatCell(all),
     lease: String(all.leaseMs),
     nodes: String(all.nodes),
-    rtt: String(all.rttMs),
+    sites: all.layout ? sitesText(all.layout) : "-",
+    rtt: all.layout ? roundTripsText(all.layout, "") : String(all.rttMs),
     jitter: String(all.jitterMs),
     loss: `${lossPercentOf(all)}%`,
     sync: String(all.syncMs),

@@ -1,6 +1,7 @@
 /**
  * Expands the lists of a command line into the settings that a sweep measures, and sets aside those that cannot work.
  */
+import { namesPairs } from "../../src/cli/args/site-flags.ts";
 import { UsageError, type UsageProblem, usageError } from "../../src/cli/args/usage.ts";
 import { toHalfWidth } from "../../src/lib/platform/full-width.ts";
 import { benchText } from "./messages.ts";
@@ -75,6 +76,8 @@ export function sweepPlanOf(typed: ReadonlyMap<string, string>, sizes: readonly 
 }
 
 function itemsOf(option: SweptFlag, text: string): readonly string[] {
+  // The round trips of pairs of sites describe one network.
+  if (option === "rtt" && namesPairs(text)) return [text];
   const items = toHalfWidth(text)
     .split(",")
     .map((item) => item.trim());

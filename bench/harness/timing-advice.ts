@@ -34,10 +34,14 @@ const timingSizeFor = (nodes: number): number => Math.min(Math.max(nodes, TIMING
 
 /** The round trip is always given, because its default differs between the two commands. */
 function networkFlagsOf(options: BenchOptions, setting: SettingValues): string {
-  const texts = flagTextsOf(setting);
   const nodes = timingSizeFor(setting.nodes);
+  // Sites cannot be scaled to another size, so their longest round trip then stands in for them.
+  const { layout, ...plain } = setting;
+  const hasSites = layout !== undefined && nodes === setting.nodes;
+  const texts = flagTextsOf(hasSites ? setting : plain);
+  const size = nodes === TIMING_NODES.byDefault ? [] : [`--nodes ${nodes}`];
   return [
-    ...(nodes === TIMING_NODES.byDefault ? [] : [`--nodes ${nodes}`]),
+    ...(hasSites ? [`--sites ${texts.sites}`] : size),
     `--rtt ${texts.rtt}`,
     ...PASSED_ON.filter((flag) => isGiven(options, flag)).map((flag) => `--${flag} ${texts[flag]}`),
   ].join(" ");

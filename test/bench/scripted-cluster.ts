@@ -42,9 +42,8 @@ class Elections extends EventEmitter {
     this.ids = Array.from({ length: size }, (_, at) => `n${at + 1}`);
   }
 
-  async replaceLeader(): Promise<void> {
+  async replaceLeader(successor = this.leader === "n1" ? "n2" : "n1"): Promise<void> {
     if (this.leader === null) return;
-    const successor = this.leader === "n1" ? "n2" : "n1";
     this.leader = null;
     this.leased = elapse(SCRIPT.leasedMs).then(() => void this.emit("leased", successor));
     this.outage = elapse(SCRIPT.wroteMs).then(() => {
@@ -86,9 +85,11 @@ function threadCluster(size: number) {
   let isLeaseHeld = true;
   let isForming = true;
   const nothing = async () => undefined;
-  const fail = async () => {
+  /** Each isolated site, with the leader at that time. */
+  const isolated: [string, string][] = [];
+  const fail = async (successor?: string) => {
     isLeaseHeld = false;
-    void elections.replaceLeader();
+    void elections.replaceLeader(successor);
   };
   elections.on("leased", () => {
     isLeaseHeld = true;
@@ -106,9 +107,9 @@ function threadCluster(size: number) {
       await elapse(SCRIPT.startMs);
       down.delete(id);
     },
-    pause: fail,
+    pause: () => fail(),
     resume: nothing,
-    disconnect: fail,
+    disconnect: () => fail(),
     transferLeadership: fail,
     report: async () => elections.reportOf(id),
     isLeader: () => isLeaseHeld && id === elections.leader,
@@ -124,11 +125,23 @@ function threadCluster(size: number) {
     },
     node,
     link: (from) => ({
-      cut: () => (from === null ? elapse(SCRIPT.stepDownMs).then(fail) : fail()),
+      cut: () => (from === null ? elapse(SCRIPT.stepDownMs).then(() => fail()) : fail()),
       delay: nothing,
       block: nothing,
     }),
-    broker: { restart: fail },
+    site: (name: string) => ({
+      async isolate() {
+        isolated.push([name, elections.leader]);
+        // A node of the lost site campaigns first, in vain.
+        void elapse(SCRIPT.noticedMs / 2).then(() =>
+          emit({ type: "stateChange", node: "n2", to: "preCandidate", term: elections.term }),
+        );
+        await fail("n3");
+      },
+      access: async () => ({ nats: { servers: [`nats://${name}`] } }),
+    }),
+    isolated,
+    broker: { restart: () => fail() },
     async waitForLeader() {
       if (isForming) await elapse(SCRIPT.firstLeaderMs);
       isForming = false;

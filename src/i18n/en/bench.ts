@@ -6,8 +6,13 @@ export const BENCH_EN = {
   "usage.releasedTogether": "the system released in --systems and --released DIR go together.",
   "usage.tooManySettings": "the lists give {count} settings, and a sweep takes at most {max}.",
   "usage.allLost": "with {flags}, every message is lost, so no leader can be elected. Use a --loss below 100%.",
-  "usage.noLease":
-    "with {flags}, a lease of {leaseMs} ms ends before a round trip can confirm it. Use a longer --election-timeout or --lease, or a shorter --rtt.",
+  "usage.noLeader":
+    "with {flags}, every leader steps down, because a heartbeat and its round trip outlast the longest election timeout of {maxMs} ms. Use a longer --election-timeout, or a shorter --rtt.",
+  "usage.sitesEmbedded": "--sites needs the embedded broker: leave out --broker.",
+  "usage.needsSites": "--case site-loss needs sites, such as --sites eu=2,us=2,asia=1.",
+  "usage.caseWithoutSites": "--case {name} runs on a real nats-server, so it cannot be combined with --sites.",
+  "usage.criticalSite":
+    "--case site-loss loses the first site, {site}, and the other sites are no majority. Put a site with less than half of the nodes first.",
   "usage.notSimulated": "--{option} cannot be combined with --simulated, which starts no server or process.",
   "against.unreadable": "--against {file}: {reason}",
   "against.otherBench": "--against {file} holds results of {found}, not of {bench}",
@@ -55,6 +60,7 @@ export const BENCH_EN = {
   "failover.cut-out": "one-way cut: the leader is not heard",
   "failover.cut-in": "one-way cut: the leader does not hear",
   "failover.nats-lost": "the leader loses its connection to NATS",
+  "failover.site-loss": "loss of the leader's site",
   "failover.crash-503": "crash, plain nats-server, 503 alone",
   "failover.crash-503-idle": "crash while nobody writes, plain nats-server, 503 alone",
   "failover.nats-restart": "NATS restarts, down for {ms} ms",
@@ -116,6 +122,9 @@ export const BENCH_EN = {
     "In --case {cases}, a follower probes the leader when a heartbeat is late, so the election does not wait for the timeout. To see its effect, run failover --case pause-idle.",
   "caveat.heartbeat":
     "A shorter heartbeat finds a crash sooner if NATS sends no disconnect events (failover --case crash-503-idle, which needs nats-server and cannot be simulated). It costs idle CPU (heartbeat --case cpu), and a frozen leader is replaced a little later (failover --case pause-idle).",
+  "caveat.criticalSite": "The loss of {site} would leave no majority, so the case site-loss cannot be measured.",
+  "caveat.noLease":
+    "The time to the lease is left out where a lease ends before the longest round trip can confirm it. Clients do not need that lease, but lead() and run() do.",
   "caveat.start":
     "Nodes that start campaign at once, and do not wait for the election timeout. To see its effect on an election, run failover --case pause.",
   "sweep.heading": "{title}: {row}, {unit}",
@@ -175,7 +184,7 @@ export const BENCH_EN = {
   "help.lang": "the language of the messages (default: from the environment)",
   "help.lease": "the leader's lease (default: 60% of the shortest timeout)",
   "help.pause": "how long each node stands still now and then",
-  "help.rtt": "the round trip that is added between nodes",
+  "help.rtt": "the round trip that is added between nodes; with --sites, also one for each pair, as in eu:us=80ms,…",
   "help.cpu-prof": "write a profile of each thread, and print the costliest functions",
   "help.peers":
     "also measure graft (failover), etcd (commit, deployed, scale), jetstream and floor (commit, deployed), or redlock (deployed)",

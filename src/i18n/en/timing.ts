@@ -2,9 +2,12 @@
 export const TIMING_EN = {
   intro:
     "Simulates election timeouts and heartbeats on your network, recommends a setting, and checks it on\nworker threads. A cluster that only serves clients may get a second, shorter one, only simulated.\nWithout --measure it connects to no server of yours. See docs/timing.md.",
-  example: "three regions, on cloud volumes",
+  example: "distant nodes, on cloud volumes",
+  exampleSites: "three regions, one of which may be lost",
   exit: "Exit codes: 0 a setting is stable, 1 failure, 2 wrong usage or a value cannot be measured,\n3 none is stable, or the live check was not. The lease may lapse only with --clients-only.",
-  "help.rtt": "the round trip from one node through NATS to another",
+  "help.rtt":
+    "the round trip from one node through NATS to another; with --sites, also one for each pair, as in eu:us=80ms,…",
+  "help.sites": "zones or regions with their numbers of nodes; the leader is in the first, the client in the second",
   "help.jitter": "each message takes up to this much longer",
   "help.loss": "the share of messages that are lost",
   "help.sync": "the time that is added to each sync of a disk",
@@ -22,6 +25,9 @@ export const TIMING_EN = {
   "help.threads": "the threads that simulate (default: one per core)",
   "help.out": "write timing.json and the chart timing.svg to this folder",
   "allowed.delay": "a time from 0ms to 10s",
+  "allowed.rtt":
+    "a time from 0ms to 10s, or with --sites one for every pair, such as eu:us=80ms,eu:asia=150ms,us:asia=150ms",
+  "allowed.sites": "sites with their numbers of nodes, such as eu=2,us=2,asia=1",
   "allowed.loss": "a percentage from 0% to 100%, such as 0.5%",
   "allowed.interval": "a time from 1s to 1h with its unit, such as 30s",
   "allowed.nodes": "a whole number from 3 to 9",
@@ -38,17 +44,27 @@ export const TIMING_EN = {
   "allowed.folder": "the path of a folder",
   conditions:
     "{nodes} {nodes|node|nodes}, round trip {rttMs} ms, jitter {jitterMs} ms, loss {loss}%, pauses of {pauseMs} ms about every {every}.\nEvery vote and entry is synced, which takes {syncMs} ms more than on a fast disk.",
+  "sites.tooFew": "--sites needs at least two sites: one for the leader and one for the client.",
+  "sites.size": "--sites has {size} {size|node|nodes} in all; allowed: {min} to {max}.",
+  "sites.places":
+    "The sites are {sites}, with round trips of {rtt}. The leader is in {leader}, and the client in {client}.",
+  "sites.watched":
+    "Each setting is first watched with {lost} lost and the leader in {leader}, for half of the time. That is the hardest loss that the cluster survives.",
+  "sites.critical": "Warning: the loss of {site} would leave no majority, whatever the timeouts.",
   simulating: "Simulated {done} of at most {count} settings",
   checking: "Checking on worker threads",
   simulated:
     "Simulated, each watched for up to {duration}.\nA failover lasts until another node leads. Times are in ms.",
   failoverColumns:
     'The column "crash" assumes that NATS sends disconnect events, which a nats-server with its default configuration does not. For a lost host or region, read the column "pause". Without those events a crash takes longer, and this command measures how long:',
+  "failoverColumns.sites":
+    'The column "crash" assumes that NATS sends disconnect events, which a nats-server with its default configuration does not. For a lost host, read the column "pause". Without those events a crash takes longer, and this command measures how long if all nodes are as far apart as the farthest sites:',
   "column.timeout": "election\ntimeout",
   "column.heartbeat": "heart-\nbeat",
   "column.lease": "\nlease",
   "column.crash": "crash\np50/max",
   "column.pause": "pause\np50/max",
+  "column.siteLoss": "site loss\np50/max",
   "column.elections": "false\nelections",
   "column.leased": "lease\nheld",
   "column.messages": "idle\nmsg/s",
@@ -62,6 +78,7 @@ export const TIMING_EN = {
   "verdict.stable": "stable",
   "verdict.recommendedForClients": "recommended for clients only: lease lapses",
   "verdict.stableForClients": "stable for clients only: lease lapses",
+  "verdict.bound": "; 95% bound: {count} false elections a day",
   skipped: "{count} more {count|setting was|settings were} not simulated, because a better one is stable.",
   "flaw.elections": "false elections",
   "flaw.lease": "lease lapses",
@@ -72,7 +89,7 @@ export const TIMING_EN = {
   "tag.current": "current",
   live: "The recommended setting on worker threads, watched for {duration}:",
   simulatedOnly: "This setting was only simulated. To check it on live nodes, run:",
-  "live.agrees": "Both medians are within 25% or 30 ms of the simulation.",
+  "live.agrees": "The medians are within 25% or 30 ms of the simulation.",
   "live.differs": "A median is more than 25% and 30 ms from the simulation. Try more --live-trials, on an idle host.",
   "live.unstable":
     "Warning: the live cluster was not stable. If your hosts are as busy as this one, try a longer --pause.",
@@ -113,6 +130,9 @@ export const TIMING_EN = {
   "current.other": "The cluster now has {flags} ({verdict}).\nIt replaces a frozen leader in about {ms} ms.",
   "current.forClients": "The cluster already has the setting that is recommended if it only serves clients.",
   "cost.failover": "A frozen leader is replaced in about {ms} ms.",
+  "cost.siteLoss": "After the loss of {site}, another site leads in about {ms} ms.",
+  "cost.elections":
+    "No false election in {span} shows only that there are under {count} a day, with 95% confidence. A longer --duration lowers that bound.",
   "cost.clients": "By default, a dead client keeps its locks for up to {ttl}, and a call fails after {timeout}.",
   "cost.lease": "The leader holds its lease {share} of the time. Each lapse aborts a node's lead() and run().",
   "clients.longer": "Restart running clients after the nodes. Give ttlMs: {ttlMs} to those that set their own.",

@@ -8,8 +8,13 @@ export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
   "usage.releasedTogether": "--systems 中的 released 与 --released DIR 必须同时给出。",
   "usage.tooManySettings": "这些列表组合出 {count} 组配置，而一次扫描最多 {max} 组。",
   "usage.allLost": "使用 {flags} 时所有消息都会丢失，选不出领导者。请让 --loss 低于 100%。",
-  "usage.noLease":
-    "使用 {flags} 时，{leaseMs} 毫秒的租约等不到一次往返的确认就已到期。请加大 --election-timeout 或 --lease，或者缩短 --rtt。",
+  "usage.noLeader":
+    "使用 {flags} 时，心跳间隔加往返时间超过了最长的选举超时（{maxMs} 毫秒），每个领导者都会退位。请加长 --election-timeout，或缩短 --rtt。",
+  "usage.sitesEmbedded": "--sites 需要内置 broker：请去掉 --broker。",
+  "usage.needsSites": "--case site-loss 需要站点，例如 --sites eu=2,us=2,asia=1。",
+  "usage.caseWithoutSites": "--case {name} 在真实的 nats-server 上运行，所以不能与 --sites 同用。",
+  "usage.criticalSite":
+    "--case site-loss 会让第一个站点 {site} 失联，而其余站点不足多数。请把节点数不到一半的站点放在最前面。",
   "usage.notSimulated": "--simulated 不启动任何服务器或进程，所以不能与 --{option} 同用。",
   "against.unreadable": "--against {file}：{reason}",
   "against.otherBench": "--against {file} 是 {found} 的结果，不是 {bench} 的",
@@ -54,6 +59,7 @@ export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
   "failover.cut-out": "单向断开：领导者发不出消息",
   "failover.cut-in": "单向断开：领导者收不到消息",
   "failover.nats-lost": "领导者与 NATS 断开连接",
+  "failover.site-loss": "领导者所在的站点失联",
   "failover.crash-503": "崩溃，普通 nats-server，仅靠 503",
   "failover.crash-503-idle": "无写入时崩溃，普通 nats-server，仅靠 503",
   "failover.nats-restart": "NATS 重启，中断 {ms} 毫秒",
@@ -113,6 +119,9 @@ export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
     "在 --case {cases} 中，心跳迟到时跟随者会探测领导者，所以选举不等待超时。要看到超时的影响，请运行 failover --case pause-idle。",
   "caveat.heartbeat":
     "如果 NATS 不发送断开事件，较短的心跳间隔能更早发现崩溃（failover --case crash-503-idle，需要 nats-server，不能模拟）。代价是空闲时占用更多 CPU（heartbeat --case cpu），而且冻结的领导者会稍晚一点被替换（failover --case pause-idle）。",
+  "caveat.criticalSite": "{site} 一旦失联，剩下的节点就不足多数，所以无法测量用例 site-loss。",
+  "caveat.noLease":
+    "如果租约在最长的往返完成之前就已到期，则不给出取得租约的时间。客户端不需要这个租约，但 lead() 和 run() 需要。",
   "caveat.start": "刚启动的节点会立即参选，不等待选举超时。要看到超时对选举的影响，请运行 failover --case pause。",
   "sweep.heading": "{title}：{row}，{unit}",
   simulated: "模拟",
@@ -170,7 +179,7 @@ export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
   "help.lang": "消息的语言（默认取自环境变量）",
   "help.lease": "领导者租约（默认：最短超时的 60%）",
   "help.pause": "每个节点不时停顿多久",
-  "help.rtt": "节点之间额外的往返时间",
+  "help.rtt": "节点之间额外的往返时间；带 --sites 时也可以逐对给出，如 eu:us=80ms,…",
   "help.cpu-prof": "写出各线程的性能剖析，并列出最耗时的函数",
   "help.peers":
     "同时测量 graft（failover）、etcd（commit、deployed、scale）、jetstream 和 floor（commit、deployed）或 redlock（deployed）",

@@ -6,8 +6,11 @@ import { cappedHeartbeatMs } from "../../lib/raft/core/extensions/lease.ts";
 import { holderMarginMs, type NodeId, type Timing } from "../../lib/raft/core/types.ts";
 import type { Fault } from "../faults/fault.ts";
 import type { Distance } from "../faults/node-faults.ts";
+import type { SiteLayout } from "../faults/sites.ts";
 
 export interface TimingConditions extends Distance {
+  /** With sites, the distance lies between them, and `rttMs` is the longest of their round trips. */
+  readonly layout?: SiteLayout;
   /** The share of the messages between nodes that are lost. */
   readonly loss: number;
   readonly syncMs: number;
@@ -46,9 +49,11 @@ export const canHoldLease = (leaseMs: number, { rttMs }: TimingConditions): bool
 export const usedHeartbeatMs = ({ heartbeatMs, leaseMs }: Pick<TimingSetting, "heartbeatMs" | "leaseMs">): number =>
   Math.round(10 * cappedHeartbeatMs(heartbeatMs, leaseMs)) / 10;
 
-/** Returns null if the network adds no delay. */
-export const distanceOf = ({ rttMs, jitterMs }: TimingConditions): Distance | null =>
-  rttMs + jitterMs > 0 ? { rttMs, jitterMs } : null;
+/** Returns the distance of each node from NATS, or null if it has none. In a site, a node has only the jitter. */
+export function distanceOf({ layout, rttMs, jitterMs }: TimingConditions): Distance | null {
+  const distance = { rttMs: layout === undefined ? rttMs : 0, jitterMs };
+  return distance.rttMs + jitterMs > 0 ? distance : null;
+}
 
 /** Returns the faults of lossy links and slow disks. Pauses come and go, so they are not among them. */
 export function faultsOfConditions({ loss, syncMs }: TimingConditions, nodes: readonly NodeId[]): Fault<NodeId>[] {

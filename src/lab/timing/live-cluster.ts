@@ -3,12 +3,14 @@ import type { NodeId } from "../../lib/raft/core/types.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import { distanceOf, faultsOfConditions, nextPauseInMs, type TimingConditions } from "./conditions.ts";
 import {
-  type ElectionEvent,
   isCampaignRole,
   type KnownLeader,
   type LeaderFailure,
+  lossOfLeaderSite,
   type TrialCluster,
+  type TrialEvent,
   type TrialFault,
+  type TrialSites,
 } from "./trial.ts";
 import { RealTime } from "./trial-time.ts";
 
@@ -55,12 +57,13 @@ export class LiveTrialCluster implements TrialCluster {
   readonly time: RealTime;
   readonly heartbeatMs: number;
   readonly rttMs: number;
+  readonly sites: TrialSites | undefined;
   /** The highest term of any node. */
   term = 0;
   readonly #cluster: Cluster;
   readonly #conditions: TimingConditions;
 
-  /** Puts the cluster under the conditions. */
+  /** Puts the cluster under the conditions. It must have been started with their sites. */
   static async open(cluster: Cluster, options: LiveTrialOptions): Promise<LiveTrialCluster> {
     await imposeConditions(cluster, options.conditions);
     keepPausing(cluster, options.conditions);
@@ -71,6 +74,16 @@ export class LiveTrialCluster implements TrialCluster {
     this.time = new RealTime(signal);
     this.heartbeatMs = heartbeatMs;
     this.rttMs = conditions.rttMs;
+    this.sites = conditions.layout && {
+      layout: conditions.layout,
+      // The caller sees who leads afterwards, so it needs no error.
+      transfer: (leader, to) =>
+        void cluster
+          .node(leader)
+          .transferLeadership(to)
+          .catch(() => undefined),
+      lossOf: (site) => ({ do: () => cluster.site(site).isolate(LASTING), heal: () => this.heal() }),
+    };
     this.#cluster = cluster;
     this.#conditions = conditions;
     cluster.observe((event) => {
@@ -86,9 +99,9 @@ export class LiveTrialCluster implements TrialCluster {
     return this.#cluster.leader === node && this.term <= term;
   }
 
-  observe(listener: (event: ElectionEvent) => void): () => void {
+  observe(listener: (event: TrialEvent) => void): () => void {
     const ended = new AbortController();
-    const emit = (type: ElectionEvent["type"], node: NodeId, term: number): void =>
+    const emit = (type: TrialEvent["type"], node: NodeId, term: number): void =>
       listener({ type, node, term, atMs: this.time.nowMs });
     const stop = this.#cluster.observe((event) => {
       if (event.type === "stateChange" && isCampaignRole(event.to)) emit("campaigns", event.node, event.term);
@@ -120,6 +133,8 @@ export class LiveTrialCluster implements TrialCluster {
         return { do: (id) => cluster.link(null, id).cut(LASTING), heal };
       case "nats-lost":
         return { do: (id) => cluster.node(id).disconnect(undefined, LASTING), heal };
+      case "site-loss":
+        return lossOfLeaderSite(this);
     }
   }
 

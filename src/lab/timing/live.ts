@@ -3,7 +3,9 @@ import type { Graft } from "../../lib/client/graft.ts";
 import { type Cluster, startCluster } from "../cluster/cluster.ts";
 import { usedHeartbeatMs } from "./conditions.ts";
 import { LASTING, LiveTrialCluster } from "./live-cluster.ts";
-import { type MeasuredCluster, measureTiming, type TimingResult, type TimingTask } from "./measure.ts";
+import { measureTiming, type TimingResult } from "./measure.ts";
+import type { MeasuredCluster, TimingTask } from "./measured-cluster.ts";
+import { clientSiteOf } from "./site-plan.ts";
 import { type LeaderFailure, type TrialFault, withRest } from "./trial.ts";
 
 const LEASE_SAMPLE_MS = 5;
@@ -17,7 +19,7 @@ export async function measureLive(
 ): Promise<TimingResult> {
   const { nodes, setting, conditions } = task;
   const { leaseMs, ...timing } = setting;
-  const cluster = await startCluster({ size: nodes, timing, leaseMs, logLevel: "silent" });
+  const cluster = await startCluster({ size: nodes, ...conditions.layout, timing, leaseMs, logLevel: "silent" });
   try {
     const trials = await LiveTrialCluster.open(cluster, { heartbeatMs: usedHeartbeatMs(setting), conditions, signal });
     return await measureTiming(new LiveTiming(cluster, trials, await cluster.connect()), task, onProgress);
@@ -55,6 +57,8 @@ class LiveTiming implements MeasuredCluster {
   }
 
   async connect(): Promise<Graft> {
+    const { sites } = this.trials;
+    if (sites !== undefined) return this.#cluster.connect({ name: "holder", site: clientSiteOf(sites.layout) });
     const client = await this.#cluster.connect({ name: "holder" });
     const ms = Math.floor(this.trials.rttMs / 2);
     if (ms > 0) await this.#cluster.inject({ type: "ofClient", client: "holder", how: { type: "delay", ms } }, LASTING);

@@ -2,40 +2,13 @@
  * The procedure that measures one timing. It is the same for a simulated and a live cluster, so their
  * results can be compared.
  */
-import type { Graft } from "../../lib/client/graft.ts";
-import { type TimedCluster, type TimingSetting, usedHeartbeatMs } from "./conditions.ts";
+import { type TimingSetting, usedHeartbeatMs } from "./conditions.ts";
 import { LockHolder, outlastsSplitVote } from "./holder.ts";
+import type { MeasuredCluster, TimingTask } from "./measured-cluster.ts";
 import { atShare } from "./percentile.ts";
-import { type LeaderFailure, runTrial, type TrialCluster, type TrialFault, TrialTimeout } from "./trial.ts";
-
-export interface TimingTask extends TimedCluster {
-  /** For how long the cluster is watched while no node fails. */
-  readonly durationMs: number;
-  /** The number of failovers of each kind. */
-  readonly trials: number;
-  /**
-   * Measures in full although the leader's lease lapses, to learn whether the setting suits a cluster
-   * that only serves clients.
-   */
-  readonly isForClients?: boolean;
-  /** Watches for the whole duration and runs all trials, even after the setting is rejected. */
-  readonly isInFull?: boolean;
-}
-
-export interface MeasuredCluster {
-  readonly trials: TrialCluster;
-  /** The highest term of any node. */
-  readonly term: number;
-  /** Grows by the time within `watch` for which no node holds the lease. */
-  readonly unleasedMs: number;
-  /** The messages that the nodes have received so far, or null if they are not counted. */
-  readonly messages: number | null;
-  /** Connects a client with default options, as far from the nodes as those are from each other. */
-  connect(): Promise<Graft>;
-  /** Begins a small write, so that the disks take part, and lets the time pass. */
-  watch(forMs: number): Promise<void>;
-  faultOf(failure: LeaderFailure): TrialFault;
-}
+import { hardestLossOf, leaderSiteOf, survivesLossOf } from "./site-plan.ts";
+import { type LeaderFailure, runTrial, settleWithLeaderIn, TrialTimeout } from "./trial.ts";
+import { type Watched, watchLeader } from "./watch.ts";
 
 /** The percentiles are null if no trial ended with a new leader. */
 export interface FailoverTimes {
@@ -52,6 +25,8 @@ export interface FailoverTimes {
 export type Flaw = "elections" | "lease" | "failover" | "lock";
 
 export interface TimingResult extends Record<"crash" | "pause", FailoverTimes> {
+  /** Present if the cluster has sites, and survives the loss of the first one. */
+  readonly siteLoss?: FailoverTimes;
   readonly setting: TimingSetting;
   /** The interval at which heartbeats were sent. It is less than `setting.heartbeatMs` if the lease caps it. */
   readonly usedHeartbeatMs: number;
@@ -60,6 +35,8 @@ export interface TimingResult extends Record<"crash" | "pause", FailoverTimes> {
   /** The new terms during `watchedMs`. */
   readonly falseElections: number;
   readonly falseElectionsPerHour: number;
+  /** If there was none, the rate of false elections is below this with 95% confidence. Otherwise it is null. */
+  readonly falseElectionsPerDayMax: number | null;
   readonly leaseShare: number;
   /** How often a default client lost its lock during the trials. */
   readonly locksLost: number;
@@ -73,12 +50,8 @@ export interface TimingResult extends Record<"crash" | "pause", FailoverTimes> {
 }
 
 const HOUR_MS = 3_600_000;
-const WRITE_EVERY_MS = 5000;
-/** A setting that has proved unstable is watched for only this share of the time. */
-const UNSTABLE_SHARE = 0.05;
-/** More than this shows that a setting is of no use, and watching it longer would only take time. */
-const FALSE_ELECTIONS_MAX = 30;
-const UNLEASED_MS_MAX = 30_000;
+/** If events come at random, a time in which this many are expected has none in only 5% of all cases: -ln(0.05). */
+const EXPECTED_AT_95 = 2.9957;
 /** The trials of a rejected setting only fill its row, and fewer are enough for that. */
 const REJECTED_TRIALS = 20;
 const IDLE_HEARTBEATS = 200;
@@ -95,8 +68,12 @@ export async function measureTiming(
   const flaws = new Set<Flaw>();
   const harmsClients = (): boolean => [...flaws].some((flaw) => flaw !== "lease");
   const isCutShort = (): boolean => !isInFull && (isForClients ? harmsClients() : flaws.size > 0);
-  await rest(cluster, task);
-  const watched = await watch(cluster, task, (share) => onProgress(share / 3));
+  const { layout } = task.conditions;
+  const losesSite = layout !== undefined && survivesLossOf(layout, leaderSiteOf(layout));
+  const phases = losesSite ? 4 : 3;
+  const watched = figuresOf(
+    await watchAll(cluster, task, (ms) => onProgress(Math.min(1, ms / task.durationMs) / phases)),
+  );
   if (watched.falseElections > 0) flaws.add("elections");
   if (watched.leaseShare < 1) flaws.add("lease");
   if (!outlastsSplitVote(setting, task.conditions)) flaws.add("lock");
@@ -112,12 +89,13 @@ export async function measureTiming(
         flaws.add("failover");
         break;
       }
-      onProgress((phase + samplesMs.push(tookMs) / trials) / 3);
+      onProgress((phase + samplesMs.push(tookMs) / trials) / phases);
     }
     return failoverTimesOf(samplesMs);
   };
   const crash = await failovers("crash", 1);
   const pause = await failovers("pause", 2);
+  const siteLoss = losesSite ? await failovers("site-loss", 3) : null;
   await rest(cluster, task); // The lock is safe only when the last leader has renewed it.
   if (holder.losses > 0) flaws.add("lock");
   const isStableForClients = isCutShort() && !harmsClients() ? null : !harmsClients();
@@ -130,18 +108,23 @@ export async function measureTiming(
     idleMessagesPerSecond,
     crash,
     pause,
+    ...(siteLoss && { siteLoss }),
   };
 }
 
 const patienceMsOf = ({ setting }: TimingTask): number =>
   Math.max(PATIENCE_MS_MIN, PATIENCE_TIMEOUTS * setting.electionTimeoutMaxMs);
 
-/** Gives a new leader the time to take its lease, and a client the time to renew its own. */
-async function rest({ trials }: MeasuredCluster, task: TimingTask): Promise<boolean> {
+/**
+ * Gives a new leader the time to take its lease, and a client the time to renew its own. With sites, the leader then
+ * stands in `site`, or in the first one.
+ */
+async function rest({ trials }: MeasuredCluster, task: TimingTask, site?: string): Promise<boolean> {
   const { setting, conditions } = task;
-  if ((await trials.settle(patienceMsOf(task))) === null) return false;
+  const patienceMs = patienceMsOf(task);
+  if ((await settleWithLeaderIn(trials, { patienceMs, needsLease: false }, site)) === null) return false;
   await trials.time.pass(setting.electionTimeoutMinMs + conditions.rttMs + setting.heartbeatMs);
-  return (await trials.settle(patienceMsOf(task))) !== null;
+  return (await trials.settle(patienceMs)) !== null;
 }
 
 /** Returns the time until another node led, or null if none did. */
@@ -173,33 +156,45 @@ async function idleMessageRate(cluster: MeasuredCluster, forMs: number): Promise
   return ((cluster.messages - before) * 1000) / forMs;
 }
 
-async function watch(
+/** A cluster with sites spends the first half of the time in its hardest loss of a site, which it must bear too. */
+async function watchAll(
   cluster: MeasuredCluster,
-  { durationMs, isForClients, isInFull, setting, conditions }: TimingTask,
-  onProgress: (share: number) => void,
-): Promise<Pick<TimingResult, "watchedMs" | "falseElections" | "falseElectionsPerHour" | "leaseShare">> {
-  const { time } = cluster.trials;
-  const before = { term: cluster.term, unleasedMs: cluster.unleasedMs, nowMs: time.nowMs };
-  for (;;) {
-    await cluster.watch(Math.min(WRITE_EVERY_MS, before.nowMs + durationMs - time.nowMs));
-    const watchedMs = Math.round(time.nowMs - before.nowMs);
-    const unleasedMs = Math.round(cluster.unleasedMs - before.unleasedMs);
-    const elections = cluster.term - before.term;
-    onProgress(Math.min(1, watchedMs / durationMs));
-    const lapsedMs = isForClients ? 0 : unleasedMs;
-    const neededMs =
-      elections + lapsedMs === 0 && outlastsSplitVote(setting, conditions) ? durationMs : durationMs * UNSTABLE_SHARE;
-    const isDecided = watchedMs >= neededMs || elections >= FALSE_ELECTIONS_MAX || lapsedMs >= UNLEASED_MS_MAX;
-    if (isInFull ? watchedMs < durationMs : !isDecided) continue;
-    const leaseShare = Math.max(0, 1 - unleasedMs / watchedMs);
-    return {
-      watchedMs,
-      falseElections: elections,
-      falseElectionsPerHour: (elections * HOUR_MS) / watchedMs,
-      leaseShare,
-    };
-  }
+  task: TimingTask,
+  onProgress: (watchedMs: number) => void,
+): Promise<Watched> {
+  const { sites } = cluster.trials;
+  const loss = sites && hardestLossOf(sites.layout);
+  await rest(cluster, task, loss?.leader);
+  if (!loss) return watchLeader(cluster, task, onProgress);
+  const halfMs = Math.floor(task.durationMs / 2);
+  const fault = sites.lossOf(loss.lost);
+  await fault.do();
+  const without = await watchLeader(cluster, { ...task, durationMs: halfMs }, onProgress);
+  await fault.heal();
+  await rest(cluster, task);
+  if (without.watchedMs < halfMs) return without;
+  const whole = await watchLeader(cluster, { ...task, durationMs: task.durationMs - halfMs }, (ms) =>
+    onProgress(halfMs + ms),
+  );
+  return {
+    watchedMs: without.watchedMs + whole.watchedMs,
+    unleasedMs: without.unleasedMs + whole.unleasedMs,
+    elections: without.elections + whole.elections,
+  };
 }
+
+type WatchedFigures = Pick<
+  TimingResult,
+  "watchedMs" | "falseElections" | "falseElectionsPerHour" | "falseElectionsPerDayMax" | "leaseShare"
+>;
+
+const figuresOf = ({ watchedMs, unleasedMs, elections }: Watched): WatchedFigures => ({
+  watchedMs,
+  falseElections: elections,
+  falseElectionsPerHour: (elections * HOUR_MS) / watchedMs,
+  falseElectionsPerDayMax: elections === 0 ? Math.ceil((EXPECTED_AT_95 * 24 * HOUR_MS) / watchedMs) : null,
+  leaseShare: Math.max(0, 1 - unleasedMs / watchedMs),
+});
 
 function failoverTimesOf(timesMs: readonly number[]): FailoverTimes {
   const samplesMs = timesMs.map((ms) => Math.round(ms * 10) / 10).sort((a, b) => a - b);

@@ -1,6 +1,7 @@
 /** A simulated cluster as failover trials see it, under the given conditions. The checkers watch the whole run. */
 import { type Graft, graftOver } from "../../lib/client/graft.ts";
 import type { NodeId } from "../../lib/raft/core/types.ts";
+import { siteNamesOf } from "../faults/sites.ts";
 import { parseScenario } from "../scenario/language/parse.ts";
 import { cutLink } from "../simulator/environment/link-conditions.ts";
 import type { SimulatedNode } from "../simulator/environment/node.ts";
@@ -9,13 +10,16 @@ import { ScenarioEnvironment } from "../simulator/scenario/environment.ts";
 import { ScenarioFaults } from "../simulator/scenario/faults.ts";
 import { ScenarioRequests } from "../simulator/scenario/requests.ts";
 import { distanceOf, faultsOfConditions, nextPauseInMs, type TimedCluster, usedHeartbeatMs } from "./conditions.ts";
+import { clientSiteOf } from "./site-plan.ts";
 import {
-  type ElectionEvent,
   isCampaignRole,
   type KnownLeader,
   type LeaderFailure,
+  lossOfLeaderSite,
   type TrialCluster,
+  type TrialEvent,
   type TrialFault,
+  type TrialSites,
 } from "./trial.ts";
 import type { TrialTime } from "./trial-time.ts";
 
@@ -52,9 +56,22 @@ function simulatedTime(environment: ScenarioEnvironment, afterEvent: () => void)
 }
 
 /** Returns the last step of an election that the node has reached, or null for a follower. */
-function stageOf({ state, isLeader, holdsLease }: SimulatedNode): ElectionEvent["type"] | null {
+function stageOf({ state, isLeader, holdsLease }: SimulatedNode): TrialEvent["type"] | null {
   if (isLeader) return holdsLease ? "leased" : "leads";
   return state !== null && isCampaignRole(state.role.name) ? "campaigns" : null;
+}
+
+/** `inject` returns the function that ends the fault. */
+function faultFrom<Args extends unknown[]>(
+  inject: (...args: Args) => () => void,
+): { do(...args: Args): void; heal(): void } {
+  let repair = (): void => undefined;
+  return {
+    do(...args) {
+      repair = inject(...args);
+    },
+    heal: () => repair(),
+  };
 }
 
 export class SimulatedTrialCluster implements TrialCluster {
@@ -62,6 +79,7 @@ export class SimulatedTrialCluster implements TrialCluster {
   readonly time: TrialTime;
   readonly heartbeatMs: number;
   readonly rttMs: number;
+  readonly sites: TrialSites | undefined;
   readonly #task: TimedCluster;
   readonly #nodes: readonly SimulatedNode[];
   /** Each is called after every event. */
@@ -86,6 +104,7 @@ export class SimulatedTrialCluster implements TrialCluster {
     const environment = new ScenarioEnvironment(options, nodes, seed, null);
     environment.broker.disconnectEvents = DISCONNECT_EVENTS;
     await environment.form();
+    if (conditions.layout !== undefined) environment.broker.sites.set(conditions.layout);
     const faults = new ScenarioFaults(environment, new ScenarioRequests(environment));
     const ids = environment.nodes.map(({ id }) => id);
     const distance = distanceOf(conditions);
@@ -101,6 +120,15 @@ export class SimulatedTrialCluster implements TrialCluster {
     });
     this.heartbeatMs = usedHeartbeatMs(task.setting);
     this.rttMs = task.conditions.rttMs;
+    const { layout } = task.conditions;
+    this.sites = layout && {
+      layout,
+      transfer: (leader, to) => this.#node(leader).transferLeadership(to),
+      lossOf: (site) =>
+        faultFrom(() =>
+          environment.broker.sites.partition([[site], siteNamesOf(layout).filter((other) => other !== site)]),
+        ),
+    };
     this.#task = task;
     this.#nodes = environment.nodes;
     if (task.conditions.pauseMs > 0) for (const node of this.#nodes) this.#pauseLater(node);
@@ -108,7 +136,8 @@ export class SimulatedTrialCluster implements TrialCluster {
 
   /** Connects a client with default options. */
   connect(): Promise<Graft> {
-    return scenarioClientHost(this.environment).start("holder").then(graftOver);
+    const site = this.sites && clientSiteOf(this.sites.layout);
+    return scenarioClientHost(this.environment).start("holder", site).then(graftOver);
   }
 
   async settle(withinMs: number, needsLease = false): Promise<KnownLeader | null> {
@@ -128,7 +157,7 @@ export class SimulatedTrialCluster implements TrialCluster {
     return cluster.leader?.id === node && cluster.term === term;
   }
 
-  observe(listener: (event: ElectionEvent) => void): () => void {
+  observe(listener: (event: TrialEvent) => void): () => void {
     const stages = new Map(this.#nodes.map((node) => [node, node.isLeader ? stageOf(node) : null]));
     let stopPolling = (): void => undefined;
     const observer = (): void => {
@@ -136,7 +165,7 @@ export class SimulatedTrialCluster implements TrialCluster {
         const stage = stageOf(node);
         if (stage === before) continue;
         stages.set(node, stage);
-        const emit = (type: ElectionEvent["type"]): void =>
+        const emit = (type: TrialEvent["type"]): void =>
           listener({ type, node: node.id, term: node.state?.term ?? 0, atMs: this.time.nowMs });
         if (node.isLeader && before !== "leads" && before !== "leased") {
           emit("leads");
@@ -154,17 +183,12 @@ export class SimulatedTrialCluster implements TrialCluster {
   }
 
   faultOf(failure: LeaderFailure): TrialFault {
-    let repair = (): void => undefined;
-    return {
-      do: (leader) => {
-        repair = this.#fail(this.#node(leader), failure);
-      },
-      heal: () => repair(),
-    };
+    if (failure === "site-loss") return lossOfLeaderSite(this);
+    return faultFrom((leader: NodeId) => this.#fail(this.#node(leader), failure));
   }
 
   /** Injects the failure, and returns the function that ends it. A lost connection returns by itself. */
-  #fail(leader: SimulatedNode, failure: LeaderFailure): () => void {
+  #fail(leader: SimulatedNode, failure: Exclude<LeaderFailure, "site-loss">): () => void {
     const { cluster, conditions, options } = this.environment;
     switch (failure) {
       case "crash":

@@ -1,7 +1,8 @@
 /** Measures a timing in virtual time. The same task always gives the same result. */
 import { byteStringOf } from "../../lib/store/keys/bytes.ts";
 import { encodeCommand } from "../../lib/store/keys/format.ts";
-import { type MeasuredCluster, measureTiming, type TimingResult, type TimingTask } from "./measure.ts";
+import { measureTiming, type TimingResult } from "./measure.ts";
+import type { MeasuredCluster, TimingTask } from "./measured-cluster.ts";
 import { SimulatedTrialCluster } from "./simulated-cluster.ts";
 
 const SEED = 1;

@@ -3,9 +3,12 @@
  * a fault, and times the next leader, its lease, and the next response to a client that writes across the fault.
  *
  * A trial starts on a healthy cluster, at a random moment of the heartbeat interval and of the client's write. Healthy
- * means that all nodes follow the leader and have the committed entries. Timing starts just before the fault.
+ * means that all nodes follow the leader and have the committed entries. With sites, the leader stands in the first
+ * one. Timing starts just before the fault.
  */
 import type { NodeId } from "../../lib/raft/core/types.ts";
+import { rttBetween, type SiteLayout } from "../faults/sites.ts";
+import { clientSiteOf, leaderSiteOf, nodesIn } from "./site-plan.ts";
 import type { TrialTime } from "./trial-time.ts";
 import { longestGap, usualGapMs, type WritingClient } from "./writing-client.ts";
 
@@ -15,7 +18,7 @@ export interface KnownLeader {
 }
 
 /** A node has asked for pre-votes or votes, has become the leader, or has begun to hold the leader's lease. */
-export interface ElectionEvent extends KnownLeader {
+export interface TrialEvent extends KnownLeader {
   readonly type: "campaigns" | "leads" | "leased";
   readonly atMs: number;
 }
@@ -26,18 +29,30 @@ export interface TrialCluster {
   readonly heartbeatMs: number;
   /** The longest round trip between two nodes. */
   readonly rttMs: number;
+  /** Absent if the cluster has no sites. */
+  readonly sites?: TrialSites | undefined;
   /** Returns the leader once the cluster is healthy, or null if that takes longer than `withinMs`. */
   settle(withinMs: number, needsLease?: boolean): Promise<KnownLeader | null>;
   /** Returns false if the node has lost its leadership, even if it has regained it. */
   isStillLeader(leader: KnownLeader): boolean;
   /** Returns the function that ends the observation. */
-  observe(listener: (event: ElectionEvent) => void): () => void;
+  observe(listener: (event: TrialEvent) => void): () => void;
+}
+
+export interface TrialSites {
+  readonly layout: SiteLayout;
+  /** Asks the leader to hand over, without waiting for the result. */
+  transfer(leader: NodeId, to: NodeId): void;
+  /** Returns the fault that separates the site from all others. */
+  lossOf(site: string): { do(): unknown; heal(): unknown };
 }
 
 /** The faults that both threads and the simulator take. "cut-out" drops what the leader sends, "cut-in" the rest. */
-export type LeaderFailure = "crash" | "pause" | "cut-out" | "cut-in" | "nats-lost";
+export type LeaderFailure = "crash" | "pause" | "cut-out" | "cut-in" | "nats-lost" | "site-loss";
 
 export interface TrialFault {
+  /** The nodes that the fault cuts off together with the leader. */
+  readonly cutOff?: readonly NodeId[];
   /** Injects the fault without waiting for a new leader. A rejection fails the trial. */
   do(leader: NodeId): unknown;
   /** Lets the cluster become healthy again. */
@@ -95,6 +110,34 @@ export const withRest = (fault: TrialFault, time: TrialTime, restMs: number): Tr
   },
 });
 
+/** Returns the fault "site-loss". */
+export function lossOfLeaderSite({ sites }: TrialCluster): TrialFault {
+  if (sites === undefined) throw new Error("a cluster without sites cannot lose one");
+  const site = leaderSiteOf(sites.layout);
+  return { ...sites.lossOf(site), cutOff: nodesIn(sites.layout, site) };
+}
+
+/** A transfer that has had no effect after this many heartbeats and round trips is requested again. */
+const TRANSFER_ROUNDS = 5;
+
+/** Like `cluster.settle`, but with sites it first moves the leadership to `site`, which is the first one by default. */
+export async function settleWithLeaderIn(
+  cluster: TrialCluster,
+  { patienceMs, needsLease }: Pick<TrialPlan, "patienceMs" | "needsLease">,
+  site?: string,
+): Promise<KnownLeader | null> {
+  const { time, sites } = cluster;
+  if (sites === undefined) return cluster.settle(patienceMs, needsLease);
+  const wanted = nodesIn(sites.layout, site ?? leaderSiteOf(sites.layout));
+  for (const untilMs = time.nowMs + patienceMs; time.nowMs < untilMs; ) {
+    const leader = await cluster.settle(patienceMs, needsLease);
+    if (leader === null || wanted.includes(leader.node)) return leader;
+    sites.transfer(leader.node, wanted[0] ?? leader.node);
+    await time.until(() => !cluster.isStillLeader(leader), TRANSFER_ROUNDS * (cluster.heartbeatMs + cluster.rttMs));
+  }
+  return null;
+}
+
 /** Two responses show how long a write takes. */
 const WRITES_BEFORE_FAULT = 2;
 
@@ -120,7 +163,7 @@ async function leaderAtRandomMoment(
 ): Promise<KnownLeader> {
   const { time } = cluster;
   for (const untilMs = time.nowMs + patienceMs; time.nowMs < untilMs; endWrites()) {
-    const leader = await cluster.settle(patienceMs, needsLease);
+    const leader = await settleWithLeaderIn(cluster, { patienceMs, needsLease });
     if (leader === null) break;
     writer?.forget();
     await time.pass(cluster.rttMs + (1 + time.random()) * cluster.heartbeatMs);
@@ -171,7 +214,9 @@ class Failover {
   readonly #leader: KnownLeader;
   readonly #plan: TrialPlan;
   readonly #faultMs: number;
-  readonly #events: ElectionEvent[] = [];
+  /** How long a response of the old leader takes to reach the client. */
+  readonly #responseMs: number;
+  readonly #events: TrialEvent[] = [];
   readonly #stopObserving: () => void;
   #failure: { readonly error: unknown } | null = null;
 
@@ -179,6 +224,8 @@ class Failover {
     this.#time = cluster.time;
     this.#leader = leader;
     this.#plan = plan;
+    const layout = cluster.sites?.layout;
+    this.#responseMs = layout ? rttBetween(layout, leaderSiteOf(layout), clientSiteOf(layout)) / 2 : 0;
     this.#stopObserving = cluster.observe((event) => this.#events.push(event));
     this.#faultMs = cluster.time.nowMs;
     this.injected = Promise.resolve(plan.fault.do(leader.node));
@@ -208,23 +255,27 @@ class Failover {
     }
   }
 
-  #ofSuccessor(type: ElectionEvent["type"]): ElectionEvent | null {
+  #ofSuccessor(type: TrialEvent["type"]): TrialEvent | null {
     return this.#events.find((event) => event.type === type && event.term > this.#leader.term) ?? null;
   }
 
-  /** A leader that is cut off may campaign too, but that counts only if it wins. */
-  #noticedAtMs(led: ElectionEvent): number {
-    const counts = ({ type, node }: ElectionEvent): boolean =>
-      type === "campaigns" && (node !== this.#leader.node || node === led.node);
+  /** The nodes that are cut off may campaign too, but that counts only if one of them wins. */
+  #noticedAtMs(led: TrialEvent): number {
+    const cutOff = [this.#leader.node, ...(this.#plan.fault.cutOff ?? [])];
+    const counts = ({ type, node }: TrialEvent): boolean =>
+      type === "campaigns" && (!cutOff.includes(node) || node === led.node);
     return Math.min(led.atMs, ...this.#events.filter(counts).map(({ atMs }) => atMs));
   }
 
   /**
    * Returns null until a response has come after `ledMs`. The outage is the longest gap until then, because the first
-   * response of a live leader may reach this thread before the news of its election does.
+   * response of a live leader may reach this thread before the news of its election does. A distant client may get the
+   * old leader's last response even after the election.
    */
   #writesAcross({ responsesMs }: WritingClient, ledMs: number): TrialWrites | null {
-    const gap = (responsesMs.at(-1) ?? 0) > ledMs ? longestGap(responsesMs, this.#faultMs, ledMs) : null;
+    const fromMs = this.#faultMs + this.#responseMs;
+    const untilMs = Math.max(ledMs, fromMs);
+    const gap = (responsesMs.at(-1) ?? 0) > untilMs ? longestGap(responsesMs, fromMs, untilMs) : null;
     if (gap === null) return null;
     return {
       wroteMs: gap.endedMs - this.#faultMs,

@@ -7,6 +7,7 @@ import { benchTranslatorFor } from "../../../bench/harness/messages.ts";
 import { BenchRecorder } from "../../../bench/harness/record.ts";
 import { startChecked } from "../../../src/lab/cluster/cluster.ts";
 import * as pools from "../../../src/lab/simulator/search/pool.ts";
+import { connectKv } from "../../../src/lib/client/session/connect.ts";
 import * as recordings from "../../../src/lib/operations/diagnostics/recorder/recording.ts";
 import { requestOf } from "../request.ts";
 import { hostMs, ScriptedChild, scriptProcessClusters, scriptThreadClusters } from "../scripted-cluster.ts";
@@ -40,6 +41,26 @@ describe("`failover` shows the time of each phase and the share of split votes",
     const { figures, progress } = await measure(`failover --case ${name} --trials 4`);
     expect(figures).toEqual(failoverFigures(`${title}, 3 nodes, embedded`));
     expect(progress).toEqual([0.25, 0.5, 0.75, 1]);
+  });
+
+  test("in the case site-loss, with the leader in the first site and the client in the second", async () => {
+    const flags = "--rtt eu:us=80,eu:asia=150,us:asia=150 --sites eu=2,us=2,asia=1";
+    const { figures } = await measure(`failover --case site-loss --trials 4 ${flags}`);
+    const name = `loss of the leader's site, 5 nodes, embedded, ${flags}`;
+    // The transfers back to the first site are elections too, and take the script's split votes.
+    expect(figures).toEqual({ ...failoverFigures(name), [`${name}: terms without a leader`]: "0 % of trials" });
+    expect(clusters[0].isolated).toEqual(Array(5).fill(["eu", "n1"]));
+    expect(vi.mocked(connectKv).mock.calls[0][0].servers).toEqual(["nats://us"]);
+  });
+
+  test("but no time to the lease if the round trip outlasts the lease", async () => {
+    const { figures, bench, options } = await measure("failover --case pause --trials 4 --rtt 300");
+    const name = "pause of the leader's thread, 3 nodes, embedded, --rtt 300";
+    const { [`${name}: to its lease`]: _, ...others } = failoverFigures(name);
+    expect(figures).toEqual(others);
+    expect(bench.caveats(options).map((caveat) => caveat("en"))).toEqual([
+      expect.stringContaining("lease is left out"),
+    ]);
   });
 
   test("of simulated trials", async () => {

@@ -11,7 +11,8 @@ describe("the command line of the benchmarks", () => {
   test("gives each benchmark its own defaults", () => {
     for (const [name, bench] of Object.entries(BENCHES)) {
       const { options: own } = requestOf(name);
-      expect(own).toMatchObject({ trials: bench.trials, nodes: bench.nodes, broker: "embedded", cases: bench.cases });
+      const cases = bench.cases.filter((one) => one !== "site-loss");
+      expect(own).toMatchObject({ trials: bench.trials, nodes: bench.nodes, broker: "embedded", cases });
     }
   });
 
@@ -55,7 +56,7 @@ describe("the command line of the benchmarks", () => {
 
   test.each([
     ["heartbeat --election-timeout 150,1000 --heartbeat 30,100", { heartbeatMs: 100 }, "100 is too slow"],
-    ["failover --election-timeout 150,1000 --rtt 0,100", { rttMs: 100 }, "a lease of 90 ms ends before"],
+    ["failover --election-timeout 150,1000 --rtt 0,270", { rttMs: 270 }, "every leader steps down"],
     ["election --nodes 1,3 --loss 0,100%", { nodes: 3, loss: 1 }, "every message is lost"],
   ])("skips the one combination of the listed values in `%s` that cannot work", (line, setting, reason) => {
     const { combinations, skipped } = requestOf(...line.split(" ")).options.sweep;
@@ -93,7 +94,18 @@ describe("the command line of the benchmarks", () => {
       "too slow for election timeouts from 150 ms",
     ],
     [["failover", "--election-timeout", "150-300,1s-2s", "--lease", "200"], "below the shortest election timeout"],
-    [["failover", "--election-timeout", "150-300", "--rtt", "0,100"], "--rtt 100, a lease of 90 ms ends before"],
+    [["failover", "--election-timeout", "150-300", "--rtt", "0,300"], "--rtt 300, every leader steps down"],
+    [["failover", "--case", "site-loss"], "--case site-loss needs sites"],
+    [["failover", "--sites", "eu=3,us=2", "--case", "site-loss"], "the other sites are no majority"],
+    [["failover", "--sites", "eu=2,us=2", "--case", "site-loss", "--simulated"], "the other sites are no majority"],
+    [["failover", "--sites", "eu=2,us=1", "--case", "crash-503"], "cannot be combined with --sites"],
+    [["failover", "--sites", "eu=2,us=1", "--broker", "nats-server"], "--sites needs the embedded broker"],
+    [["failover", "--sites", "eu=2,us=1", "--nodes", "3,5"], "--nodes 3,5 contradicts --sites"],
+    [["failover", "--sites", "eu=3"], "at least two sites"],
+    [["failover", "--sites", "eu=1,us=1"], "--sites has 2 nodes in all; allowed: 3 to 99"],
+    [["failover", "--sites", "a=1,b=1,c=1", "--rtt", "a:b=1,a:c=2"], "the round trip of b:c is missing"],
+    [["failover", "--rtt", "eu:us=80"], "give --sites as well"],
+    [["transfer", "--sites", "eu=2,us=1"], "--sites has no meaning for transfer"],
     [["election", "--loss", "1%,100%"], "with --loss 100%, every message is lost"],
     [["failover", "--election-timeout", "150,1000", "--heartbeat", "30,400"], "--heartbeat 400 is too slow"],
     [["failover", "--election-timeout", "150,1000", "--heartbeat", "100,30", "--loss", "0,100%"], "is lost"],
@@ -112,6 +124,23 @@ describe("the command line of the benchmarks", () => {
     [["election", "--out", ""], "--out needs a value"],
   ])("refuses %j, and says what is allowed", (args, expected) => {
     expect(() => requestOf(...args)).toThrow(expected);
+  });
+
+  test("takes round trips of pairs as one network, and plain ones as a sweep over the same sites", () => {
+    const optionsOf = (rtt: string) => requestOf("failover", "--sites", "a=1,b=1,c=1", "--rtt", rtt).options;
+    const { nodes, sweep, setting } = optionsOf("a:b=1,c:a=3,b:c=2");
+    expect([nodes, sweep]).toEqual([[3], undefined]);
+    expect(setting.cluster.conditions).toMatchObject({ rttMs: 3, layout: { rttMs: { "a:b": 1, "a:c": 3, "b:c": 2 } } });
+    const swept = optionsOf("20,80").sweep.combinations;
+    expect(swept.map((one) => one.setting.cluster.conditions.layout.rttMs["b:c"])).toEqual([20, 80]);
+  });
+
+  test.each([
+    ["--rtt 80", false],
+    ["--sites eu=2,us=1", false],
+    ["--sites eu=1,us=2", true],
+  ])("has site-loss among the default cases of `failover %s`: %s", (flags, isAmong) => {
+    expect(requestOf("failover", ...flags.split(" ")).options.cases.includes("site-loss")).toBe(isAmong);
   });
 
   test("has a table of which benchmarks take which option, and the table names only benchmarks that exist", () => {

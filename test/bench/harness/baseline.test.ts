@@ -57,6 +57,16 @@ describe("the JSON of a comparison", () => {
     ]);
   });
 
+  test("finds the twin of a case on other sites, and names the flags that differ", async () => {
+    const named = (rtt: string) => waits(1, `crash, 3 nodes, embedded, --rtt ${rtt} --sites a=2,b=1: voting`);
+    await writeBaseline({}, ["--sites", "a=2,b=1", "--rtt", "a:b=80"], named("a:b=80"));
+    const { out } = await bench(["--sites", "a=2,b=1", "--rtt", "20", "--against", file, "--json"], named("20"));
+    expect(JSON.parse(out)).toMatchObject({
+      against: { changedFlags: [{ flag: "rtt", before: "80", now: "20" }] },
+      cases: [{ against: { p50: { ratio: 1 } } }],
+    });
+  });
+
   test("describes the baseline, and otherwise equals the JSON of a run without one", async () => {
     await writeBaseline({ release: "0.1.0", date: "2026-01-02", interrupted: true });
     const plain = JSON.parse((await bench(["--nodes", "5", "--json"])).out);

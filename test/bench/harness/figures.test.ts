@@ -149,7 +149,7 @@ test("the flags of a setting are shown with the values that were typed", () => {
     "pause-every": "90s",
   };
   const { options } = requestOf("failover", ...Object.entries(typed).map(([flag, value]) => `--${flag}=${value}`));
-  expect(flagTextsOf(settingValuesOf(5, options.setting))).toEqual(typed);
+  expect(flagTextsOf(settingValuesOf(5, options.setting))).toEqual({ ...typed, sites: "-" });
 });
 
 test("the profile summary gives each function's own time, and its share of the time that was not idle", () => {

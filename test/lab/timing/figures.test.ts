@@ -60,6 +60,7 @@ test("a measurement reports false elections by the hour, messages by the second,
     watchedMs: 60_000,
     falseElections: 6,
     falseElectionsPerHour: 360,
+    falseElectionsPerDayMax: null,
     leaseShare: 0.8,
     idleMessagesPerSecond: 40,
     locksLost: 2,
@@ -81,6 +82,34 @@ test("a live measurement reports the time to a new leader, and the share of time
     crash: { samplesMs: [150, 150] },
     pause: { samplesMs: [150, 150] },
   });
+});
+
+test.each([
+  [3_600_000, 72],
+  [15_000, 17_256],
+])("no false election in %i ms bounds their rate at %i a day", async (durationMs, bound) => {
+  const time = { nowMs: 0, pass: async () => undefined };
+  const cluster = {
+    trials: { time, settle: async () => ({ node: "n1", term: 1 }) },
+    term: 1,
+    unleasedMs: 0,
+    messages: null,
+    async watch(forMs: number) {
+      time.nowMs += forMs;
+    },
+    connect: async () => ({ stats: () => ({ claims: 1, claimsLost: 0 }) }),
+  };
+  const result = await measureTiming(cluster as never, { ...task, durationMs, trials: 0 });
+  expect(result).toMatchObject({ falseElections: 0, falseElectionsPerDayMax: bound });
+});
+
+test("a live measurement on sites watches with one site lost, and times the loss of the first", async () => {
+  const clusters = scriptThreadClusters();
+  const layout = { sites: { eu: 2, us: 2, asia: 1 }, rttMs: { "eu:us": 80, "eu:asia": 150, "us:asia": 150 } };
+  const onSites = { ...task, nodes: 5, conditions: { ...conditions, layout, rttMs: 150 }, durationMs: 2000, trials: 2 };
+  const result = await finished(measureLive(onSites, new AbortController().signal, () => {}));
+  expect(result).toMatchObject({ watchedMs: 2000, siteLoss: { samplesMs: [150, 150] } });
+  expect(clusters[0].isolated.map(String)).toEqual(["eu,n3", "eu,n1", "eu,n1"]);
 });
 
 test("a process runs for --pause-every between two pauses, on average", () => {

@@ -1,6 +1,6 @@
 /** The failover trial, on a cluster that plays given events on virtual time. */
 import { describe, expect, test, vi } from "vitest";
-import { type ElectionEvent, runTrial, type TrialCluster, type TrialPlan } from "../../../src/lab/timing/trial.ts";
+import { runTrial, type TrialCluster, type TrialEvent, type TrialPlan } from "../../../src/lab/timing/trial.ts";
 import { RealTime } from "../../../src/lab/timing/trial-time.ts";
 import { longestGap, WritingClient } from "../../../src/lab/timing/writing-client.ts";
 import { elapse, finished, useVirtualHost } from "../../bench/virtual-host.ts";
@@ -8,10 +8,10 @@ import { elapse, finished, useVirtualHost } from "../../bench/virtual-host.ts";
 useVirtualHost();
 
 const time = new RealTime(new AbortController().signal);
-const LEADS: ElectionEvent = { type: "leads", node: "n3", term: 2, atMs: 100 };
+const LEADS: TrialEvent = { type: "leads", node: "n3", term: 2, atMs: 100 };
 
 /** n1 leads in term 1. The times of `events` count from the fault. */
-function trialOf(events: readonly ElectionEvent[], plan: Partial<TrialPlan> = {}, changes: Partial<TrialCluster> = {}) {
+function trialOf(events: readonly TrialEvent[], plan: Partial<TrialPlan> = {}, changes: Partial<TrialCluster> = {}) {
   const cluster: TrialCluster = {
     time,
     heartbeatMs: 100,
@@ -28,7 +28,7 @@ function trialOf(events: readonly ElectionEvent[], plan: Partial<TrialPlan> = {}
   return finished(runTrial(cluster, { fault, needsLease: false, patienceMs: 1000, ...plan }));
 }
 
-const campaigns = (node: string, atMs: number): ElectionEvent => ({ type: "campaigns", node, term: 1, atMs });
+const campaigns = (node: string, atMs: number): TrialEvent => ({ type: "campaigns", node, term: 1, atMs });
 
 describe("a failover trial", () => {
   test("fails with the fault's error if the fault cannot be injected", async () => {
@@ -48,7 +48,7 @@ describe("a failover trial", () => {
   });
 
   test("does not take the old leader's lease for that of the new one", async () => {
-    const old: ElectionEvent = { type: "leased", node: "n1", term: 1, atMs: 5 };
+    const old: TrialEvent = { type: "leased", node: "n1", term: 1, atMs: 5 };
     const trial = await trialOf([old, LEADS, { ...LEADS, type: "leased", atMs: 333 }], { needsLease: true });
     expect(trial.leasedMs).toBe(333);
   });

@@ -2,8 +2,10 @@
  * The flags that describe a network and a timing. `graft timing` shares them with the benchmarks that try one setting.
  */
 import type { TIMING_EN } from "../../../i18n/en/timing.ts";
+import { nodeSitesOf, type SiteLayout, siteNamesOf } from "../../../lab/faults/sites.ts";
 import { heartbeatsToTry, timeoutsToTry } from "../../../lab/timing/choice.ts";
 import type { TimingConditions, TimingSetting } from "../../../lab/timing/conditions.ts";
+import { longestRttMs, MEASURED_SITES_MIN } from "../../../lab/timing/site-plan.ts";
 import { defaultLeaseMs } from "../../../lib/node/options.ts";
 import { type DurationRange, parseDurationMs } from "../../../lib/platform/duration.ts";
 import { toHalfWidth } from "../../../lib/platform/full-width.ts";
@@ -11,7 +13,8 @@ import { WAIT_MS_MAX } from "../../../lib/raft/core/types.ts";
 import { type GivenValues, optionalFlag, required } from "../../args/arguments.ts";
 import { durationWithin, parseTimeoutRange, parseWaitMs } from "../../args/duration.ts";
 import { type Flag, valueFlag } from "../../args/flags.ts";
-import { UsageError } from "../../args/usage.ts";
+import { sitesOf } from "../../args/site-flags.ts";
+import { UsageError, usageError } from "../../args/usage.ts";
 import { timingText } from "./text.ts";
 
 type After<Prefix extends string, Key = keyof typeof TIMING_EN> = Key extends `${Prefix}.${infer Name}` ? Name : never;
@@ -36,7 +39,8 @@ export const timingFlag = (
 
 /** `defaults` replace those of a perfect network. */
 export const conditionFlags = (defaults: { readonly rtt?: string; readonly pause?: string } = {}): Flag[] => [
-  timingFlag("rtt", "TIME", defaults.rtt ?? "0ms", "delay"),
+  timingFlag("rtt", "TIME", defaults.rtt ?? "0ms", "rtt"),
+  timingFlag("sites", "SITE=N,...", null, "sites"),
   timingFlag("jitter", "TIME", "0ms", "delay"),
   timingFlag("loss", "PERCENT", "0%", "loss"),
   timingFlag("sync", "TIME", "0ms", "delay"),
@@ -60,14 +64,31 @@ function parseLoss(text: string): number | null {
   return percent <= 100 ? percent / 100 : null;
 }
 
-export const timingConditionsOf = (given: GivenValues): TimingConditions => ({
-  rttMs: required(given, "rtt", parseDelay),
-  jitterMs: required(given, "jitter", parseDelay),
-  loss: required(given, "loss", parseLoss),
-  syncMs: required(given, "sync", parseDelay),
-  pauseMs: Math.ceil(required(given, "pause", parseDelay)),
-  pauseEveryMs: required(given, "pause-every", durationWithin(1000, WAIT_MS_MAX)),
-});
+/** Returns null without `--sites`. @throws UsageError */
+export function measuredSitesOf(given: GivenValues): SiteLayout | null {
+  const layout = sitesOf(given, "nodes");
+  if (layout !== null && siteNamesOf(layout).length < MEASURED_SITES_MIN) throw usageError(timingText("sites.tooFew"));
+  return layout;
+}
+
+/** Returns the number of nodes in the sites. @throws UsageError */
+export function sizeOfSites(layout: SiteLayout, { min, max }: Readonly<Record<"min" | "max", number>>): number {
+  const { size } = nodeSitesOf(layout);
+  if (size < min || size > max) throw usageError(timingText("sites.size", { size, min, max }));
+  return size;
+}
+
+export function timingConditionsOf(given: GivenValues): TimingConditions {
+  const layout = measuredSitesOf(given);
+  return {
+    ...(layout === null ? { rttMs: required(given, "rtt", parseDelay) } : { layout, rttMs: longestRttMs(layout) }),
+    jitterMs: required(given, "jitter", parseDelay),
+    loss: required(given, "loss", parseLoss),
+    syncMs: required(given, "sync", parseDelay),
+    pauseMs: Math.ceil(required(given, "pause", parseDelay)),
+    pauseEveryMs: required(given, "pause-every", durationWithin(1000, WAIT_MS_MAX)),
+  };
+}
 
 const listOf =
   <Item>(parse: (text: string) => Item | null) =>

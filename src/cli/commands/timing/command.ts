@@ -19,7 +19,9 @@ import {
 } from "../../../lab/timing/choice.ts";
 import type { ClusterDelays, DelayName } from "../../../lab/timing/cluster-delays.ts";
 import type { TimingSetting } from "../../../lab/timing/conditions.ts";
-import type { TimingResult, TimingTask } from "../../../lab/timing/measure.ts";
+import type { TimingResult } from "../../../lab/timing/measure.ts";
+import type { TimingTask } from "../../../lab/timing/measured-cluster.ts";
+import { criticalSitesOf } from "../../../lab/timing/site-plan.ts";
 import { reasonOf } from "../../../lib/errors.ts";
 import { fileName, type GivenValues, optionalFlag, required, wholeNumber } from "../../args/arguments.ts";
 import type { ClusterTarget } from "../../args/client-flags.ts";
@@ -34,12 +36,20 @@ import {
   CONDITION_MS_MAX,
   conditionFlags,
   settingsToTry,
+  sizeOfSites,
   TIMING_NODES,
   timingConditionsOf,
   timingFlag,
 } from "./arguments.ts";
 import { timingChart } from "./chart.ts";
-import { assumedDelays, MEASURE_FLAGS, measureCluster, measuredConditions, measuredTargetOf } from "./measured.ts";
+import {
+  assumedDelays,
+  MEASURE_FLAGS,
+  measureCluster,
+  measuredConditions,
+  measuredTargetOf,
+  withMeasured,
+} from "./measured.ts";
 import { prepareOutFolder } from "./out-folder.ts";
 import {
   adviceLines,
@@ -51,6 +61,7 @@ import {
   timingFlagsOf,
   timingTable,
 } from "./report.ts";
+import { sitePlanLines } from "./sites.ts";
 import { timingText, timingTranslator } from "./text.ts";
 
 interface Sweep {
@@ -99,6 +110,7 @@ export const TIMING_COMMAND = defineCommand({
   examples: [
     ["--measure --name billing", timingText("exampleMeasure")],
     ["--rtt 80ms --sync 20ms", timingText("example")],
+    ["--sites eu=2,us=2,asia=1 --rtt 80ms", timingText("exampleSites")],
   ],
   exit: timingText("exit"),
   settingsOf(typed): Sweep {
@@ -113,7 +125,9 @@ export const TIMING_COMMAND = defineCommand({
       // Before the measurement, only values that suit no network are refused.
       settings: settingsToTry(given, target === null ? conditions : { ...conditions, rttMs: CONDITION_MS_MAX }),
       simulated: {
-        nodes: required(given, "nodes", wholeNumber(TIMING_NODES.min, TIMING_NODES.max)),
+        nodes: conditions.layout
+          ? sizeOfSites(conditions.layout, TIMING_NODES)
+          : required(given, "nodes", wholeNumber(TIMING_NODES.min, TIMING_NODES.max)),
         conditions,
         durationMs: required(given, "duration", parseWatchTime),
         trials: required(given, "trials", wholeNumber(1, 10_000)),
@@ -164,10 +178,11 @@ async function measuredSweep(run: CommandRun, sweep: Sweep, target: ClusterTarge
   if (measured === null) return 1;
   const found = measuredConditions(run, measured, given);
   if (found === null) return 2;
-  const conditions = { ...simulated.conditions, ...found };
-  const nodes = given.has("nodes")
-    ? simulated.nodes
-    : Math.min(TIMING_NODES.max, Math.max(TIMING_NODES.min, measured.voters));
+  const conditions = withMeasured(simulated.conditions, found);
+  const nodes =
+    given.has("nodes") || given.has("sites")
+      ? simulated.nodes
+      : Math.min(TIMING_NODES.max, Math.max(TIMING_NODES.min, measured.voters));
   try {
     const settings = including(settingsToTry(given, conditions), measured.setting);
     return {
@@ -193,6 +208,8 @@ async function runSweep(run: SweepRun, sweep: Sweep): Promise<number> {
   const { nodes, conditions, durationMs } = sweep.simulated;
   const loss = lossPercentOf(conditions);
   run.print(translate("conditions", { ...conditions, nodes, loss, every: formatSpan(conditions.pauseEveryMs) }));
+  const { layout } = conditions;
+  if (layout !== undefined) run.print(sitePlanLines(translate, layout).join("\n"));
   // The default setting is always shown, but competes only if it is among those to try.
   const all = await simulateAll(run, sweep);
   const results = all.filter(({ setting }) => sweep.settings.some((one) => isSameSetting(one, setting)));
@@ -212,7 +229,7 @@ async function runSweep(run: SweepRun, sweep: Sweep): Promise<number> {
   run.print(
     `\n${translate("simulated", { duration: formatSpan(durationMs) })}\n${timingTable(translate, rows, highlights)}\n`,
   );
-  run.print(translate("failoverColumns"));
+  run.print(translate(layout === undefined ? "failoverColumns" : "failoverColumns.sites"));
   run.printVerbatim(`  ${crashCommandOf(sweep.simulated, highlights)}\n`);
   run.signal.throwIfAborted();
   const skipped = sweep.settings.filter((setting) => resultOf(setting) === null);
@@ -223,6 +240,7 @@ async function runSweep(run: SweepRun, sweep: Sweep): Promise<number> {
   const clients = best && clientDefaultsOf(best.setting);
   const report = {
     ...sweep.simulated,
+    ...(layout && { criticalSites: criticalSitesOf(layout) }),
     measured,
     assumed,
     results,

@@ -92,6 +92,15 @@ export function measuredConditions(
   return null;
 }
 
+/** A cluster reports only its longest round trip, so every pair of sites gets that one. */
+export function withMeasured(conditions: TimingConditions, found: Partial<TimingConditions>): TimingConditions {
+  const { layout } = conditions;
+  const { rttMs } = found;
+  if (layout === undefined || rttMs === undefined) return { ...conditions, ...found };
+  const pairs = Object.keys(layout.rttMs).map((pair) => [pair, rttMs] as const);
+  return { ...conditions, ...found, layout: { ...layout, rttMs: Object.fromEntries(pairs) } };
+}
+
 /**
  * Prints and returns the delays that neither the cluster nor a flag has given. A new cluster has
  * too few samples of some.

@@ -2,12 +2,19 @@
 import { formatSpan } from "../../../i18n/format.ts";
 import { tableLines } from "../../../i18n/text-width.ts";
 import { wrapReport } from "../../../lab/console/wrap.ts";
-import { type TimingConditions, type TimingSetting, usedHeartbeatMs } from "../../../lab/timing/conditions.ts";
-import type { FailoverTimes, TimingResult, TimingTask } from "../../../lab/timing/measure.ts";
+import {
+  type TimedCluster,
+  type TimingConditions,
+  type TimingSetting,
+  usedHeartbeatMs,
+} from "../../../lab/timing/conditions.ts";
+import type { FailoverTimes, TimingResult } from "../../../lab/timing/measure.ts";
+import { leaderSiteOf } from "../../../lab/timing/site-plan.ts";
 import { LEASE_TTL_MS } from "../../../lib/client/lease/lease-ttl.ts";
 import { scaledToTimeout } from "../../../lib/client/session/cluster-timing.ts";
 import { CALL_TIMEOUT_MS } from "../../../lib/client/session/session-client.ts";
 import { defaultLeaseMs } from "../../../lib/node/options.ts";
+import { criticalSiteLines, roundTripsText, sitesText } from "./sites.ts";
 import type { TimingTranslate } from "./text.ts";
 
 /** A live median agrees with the simulated one if it is within either of these. */
@@ -19,6 +26,7 @@ const COLUMNS = [
   "lease",
   "crash",
   "pause",
+  "siteLoss",
   "trials",
   "elections",
   "leased",
@@ -91,7 +99,16 @@ function timingOptionsOf({ leaseMs, ...timing }: TimingSetting): string {
 const whole = (value: number | null): string => (value === null ? "-" : value.toFixed(0));
 /** Most rows have too few trials for a p99. */
 const failoverCell = ({ p50, samplesMs }: FailoverTimes): string => `${whole(p50)}/${whole(samplesMs.at(-1) ?? null)}`;
+/** The kinds of failover that were measured. */
+const failoversOf = ({ crash, pause, siteLoss }: TimingResult): FailoverTimes[] =>
+  siteLoss === undefined ? [crash, pause] : [crash, pause, siteLoss];
 const leasePercent = ({ leaseShare }: TimingResult): string => `${Math.floor(leaseShare * 100_000) / 1000}%`;
+
+/** Returns what the verdict of a stable setting has shown about its false elections, and "" for a rejected setting. */
+const boundOf = (
+  translate: TimingTranslate,
+  { isStableForClients, falseElectionsPerDayMax: count }: TimingResult,
+): string => (isStableForClients && count !== null ? translate("verdict.bound", { count }) : "");
 
 /**
  * Rounds towards the worse figure, so that only a flawless run shows 100%. Each verdict has a line
@@ -102,14 +119,14 @@ export function timingTable(
   results: readonly TimingResult[],
   highlights?: Highlights,
 ): string {
-  const heads = COLUMNS.map((column) => translate(`column.${column}`).split("\n"));
+  const columns = COLUMNS.filter((column) => column !== "siteLoss" || results.some(({ siteLoss }) => siteLoss));
+  const heads = columns.map((column) => translate(`column.${column}`).split("\n"));
   const rows = results.map((result) => [
     `${result.setting.electionTimeoutMinMs}-${result.setting.electionTimeoutMaxMs}`,
     heartbeatCell(result.setting),
     String(result.setting.leaseMs),
-    failoverCell(result.crash),
-    failoverCell(result.pause),
-    [...new Set([result.crash.n, result.pause.n])].join("/"),
+    ...failoversOf(result).map(failoverCell),
+    [...new Set(failoversOf(result).map(({ n }) => n))].join("/"),
     whileWatched(translate, result, result.falseElections),
     leasePercent(result),
     String(result.locksLost),
@@ -117,7 +134,9 @@ export function timingTable(
   ]);
   const [top, bottom, ...lines] = tableLines([...[0, 1].map((line) => heads.map((head) => head[line] ?? "")), ...rows]);
   const verdictOf = (result: TimingResult): string =>
-    settingTags(translate, result, highlights) + settingVerdict(translate, result, highlights);
+    settingTags(translate, result, highlights) +
+    settingVerdict(translate, result, highlights) +
+    boundOf(translate, result);
   const body = results.flatMap((result, row) => [lines[row], `  └ ${verdictOf(result)}`]);
   const settings = results.map(({ setting }) => setting);
   return [top, bottom, ...body, ...cappedHeartbeatNote(translate, settings)].join("\n");
@@ -132,13 +151,14 @@ export const clientDefaultsOf = ({
 
 export const lossPercentOf = ({ loss }: TimingConditions): number => Number((loss * 100).toFixed(6));
 
-type Network = Pick<TimingTask, "nodes" | "conditions">;
+type Network = Pick<TimedCluster, "nodes" | "conditions">;
 
 /** A suggested command spells out the conditions, because they may have been measured. */
 function networkFlagsOf({ nodes, conditions }: Network): string {
+  const { layout, rttMs } = conditions;
   return [
-    `--nodes ${nodes}`,
-    ...(["rtt", "jitter", "sync", "pause"] as const).map((name) => `--${name} ${conditions[`${name}Ms`]}ms`),
+    layout ? `--sites ${sitesText(layout)} --rtt ${roundTripsText(layout, "ms")}` : `--nodes ${nodes} --rtt ${rttMs}ms`,
+    ...(["jitter", "sync", "pause"] as const).map((name) => `--${name} ${conditions[`${name}Ms`]}ms`),
     `--pause-every ${conditions.pauseEveryMs / 1000}s --loss ${lossPercentOf(conditions)}%`,
   ].join(" ");
 }
@@ -147,10 +167,17 @@ function networkFlagsOf({ nodes, conditions }: Network): string {
 const checkCommandOf = (network: Network, setting: TimingSetting): string =>
   `graft timing --clients-only ${networkFlagsOf(network)} ${timingFlagsOf(setting)}`;
 
-/** Returns the command that measures a crash without disconnect events, with the recommended setting, if any. */
-export function crashCommandOf(network: Network, { recommended, recommendedForClients }: Highlights): string {
+/**
+ * Returns the command that measures a crash without disconnect events, with the recommended setting, if any. It needs
+ * a real nats-server, which has no sites, so all its nodes get the longest round trip.
+ */
+export function crashCommandOf(
+  { nodes, conditions }: Network,
+  { recommended, recommendedForClients }: Highlights,
+): string {
   const result = recommended ?? recommendedForClients;
-  const command = `graft bench failover --case crash-503-idle ${networkFlagsOf(network)}`;
+  const { layout: _, ...plain } = conditions;
+  const command = `graft bench failover --case crash-503-idle ${networkFlagsOf({ nodes, conditions: plain })}`;
   return result === null ? command : `${command} ${timingFlagsOf(result.setting)}`;
 }
 
@@ -160,22 +187,31 @@ export function adviceLines(translate: TimingTranslate, highlights: Highlights, 
   if (forClients === null) return [wrapReport(translate("none"))];
   const now = current === null ? [] : [wrapReport(currentText(translate, current, highlights))];
   if (forClients === recommended)
-    return [...now, adviceOn(translate, translate(forClients.isStable ? "use.all" : "use.clients"), forClients)];
+    return [
+      ...now,
+      adviceOn(translate, translate(forClients.isStable ? "use.all" : "use.clients"), forClients, network),
+    ];
   const check = `${wrapReport(translate("simulatedOnly"))}\n  ${checkCommandOf(network, forClients.setting)}`;
   return [
     ...now,
-    `${adviceOn(translate, translate("use.clients"), forClients)}\n${check}`,
+    `${adviceOn(translate, translate("use.clients"), forClients, network)}\n${check}`,
     recommended === null
       ? wrapReport(translate("none.lease"))
-      : adviceOn(translate, translate("use.lease"), recommended),
+      : adviceOn(translate, translate("use.lease"), recommended, network),
   ];
 }
 
-function adviceOn(translate: TimingTranslate, heading: string, result: TimingResult): string {
-  const { setting } = result;
+function adviceOn(translate: TimingTranslate, heading: string, result: TimingResult, network: Network): string {
+  const { setting, siteLoss, falseElectionsPerDayMax: count } = result;
+  const { layout } = network.conditions;
   const { ttlMs, callTimeoutMs } = clientDefaultsOf(setting);
   const costs = [
     translate("cost.failover", { ms: whole(result.pause.p50) }),
+    ...(layout && siteLoss
+      ? [translate("cost.siteLoss", { site: leaderSiteOf(layout), ms: whole(siteLoss.p50) })]
+      : []),
+    ...(layout ? criticalSiteLines(translate, layout) : []),
+    ...(count === null ? [] : [translate("cost.elections", { count, span: formatSpan(result.watchedMs) })]),
     translate("cost.clients", { ttl: formatSpan(ttlMs), timeout: formatSpan(callTimeoutMs) }),
     ...(isHeartbeatCapped(setting) ? [translate("capped.advice", { ms: result.usedHeartbeatMs })] : []),
     ...(result.isStable ? [] : [translate("cost.lease", { share: leasePercent(result) })]),
@@ -202,9 +238,9 @@ export function liveVerdictOf(
   isForClients: boolean,
 ): "agrees" | "differs" | "unstable" {
   if (!(isForClients ? live.isStableForClients : live.isStable)) return "unstable";
-  const agrees = (["crash", "pause"] as const).every((failure) => {
-    const predictedMs = simulated[failure].p50 ?? 0;
-    return Math.abs((live[failure].p50 ?? 0) - predictedMs) <= Math.max(TOLERANCE.ms, TOLERANCE.share * predictedMs);
+  const agrees = (["crash", "pause", "siteLoss"] as const).every((failure) => {
+    const predictedMs = simulated[failure]?.p50 ?? 0;
+    return Math.abs((live[failure]?.p50 ?? 0) - predictedMs) <= Math.max(TOLERANCE.ms, TOLERANCE.share * predictedMs);
   });
   return agrees ? "agrees" : "differs";
 }

@@ -33,6 +33,16 @@ test.each([
   expect(timing(line)).toMatchObject({ type: "misused", problem: { option: line.slice(2, line.indexOf(" ")) } });
 });
 
+test.each([
+  "--sites eu=3",
+  "--sites eu=1,us=1",
+  "--sites eu=5,us=5",
+  "--sites eu=2,us=1 --nodes 5",
+  "--rtt eu:us=80ms",
+])("graft timing %s is refused", (line) => {
+  expect(timing(line).type).toBe("misused");
+});
+
 test("graft timing accepts --name only with --measure, and no environment variable can turn --measure on", () => {
   expect(timing("--name billing").type).toBe("misused");
   expect(timing("--name billing --measure")).toMatchObject({ settings: { target: { name: "billing" } } });

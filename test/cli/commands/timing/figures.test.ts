@@ -18,7 +18,7 @@ import * as statuses from "../../../../src/lib/operations/operator/status.ts";
 const timesOf = (p50: number) => ({ n: 3, p50, p99: 2 * p50, samplesMs: [1, p50, 2 * p50] });
 
 /** Timeouts from 500 ms have false elections, those from 1 s only lapses of the lease, and longer ones no flaw. */
-function resultOf({ setting, durationMs }) {
+function resultOf({ setting, durationMs, conditions }) {
   const minMs = setting.electionTimeoutMinMs;
   const falseElections = minMs < 1000 ? 4 : 0;
   return {
@@ -27,6 +27,7 @@ function resultOf({ setting, durationMs }) {
     watchedMs: durationMs,
     falseElections,
     falseElectionsPerHour: (falseElections * 3_600_000) / durationMs,
+    falseElectionsPerDayMax: falseElections === 0 ? (72 * 3_600_000) / durationMs : null,
     leaseShare: { 500: 0.75, 1000: 0.875 }[minMs] ?? 1,
     locksLost: minMs < 1000 ? 2 : 0,
     flaws: { 500: ["elections"], 1000: ["lease"] }[minMs] ?? [],
@@ -35,6 +36,7 @@ function resultOf({ setting, durationMs }) {
     idleMessagesPerSecond: 4000 / usedHeartbeatMs(setting),
     crash: timesOf(130),
     pause: timesOf(1.2 * minMs),
+    ...(conditions.layout?.sites.eu === 2 && { siteLoss: timesOf(1.5 * minMs) }),
   };
 }
 
@@ -70,6 +72,9 @@ test.each([
   ["a rejected setting", " 500-1000 100 300 130/260 600/1200 3 4 in 2 m 75% 2 40 "],
   ["a setting with a capped heartbeat", " 1000-2000 200 (250) 600 130/260 1200/2400 3 0 in 2 m 87.5% 0 20 "],
   ["a stable setting", " 2000-4000 250 1200 130/260 2400/4800 3 0 in 2 m 100% 0 16 "],
+  ["the bound of a stable setting", "└ recommended; 95% bound: 2160 false elections a day"],
+  ["the bound of the live check", "└ stable; 95% bound: 17280 false elections a day"],
+  ["the bound of the advice", "No false election in 2 m 00 s shows only that there are under 2160 a day, with 95%"],
   ["the progress of the live check", "Checking on worker threads 25%"],
   ["the time of the live check", "watched for 15.0 s:"],
   ["the live check", " 2000-4000 250 1200 130/260 2400/4800 3 0 in 15.0 s 100% 0 - "],
@@ -92,6 +97,30 @@ test.each([
 ])("the report says what the time of a crash assumes, and which column is for a lost host (%s)", async (lang, note) => {
   const text = await timing(SWEEP, "--lang", lang);
   expect(lang === "zh" ? text.replaceAll(" ", "") : text).toMatch(note);
+});
+
+const SITES = "--sites eu=2,us=2,asia=1 --rtt eu:us=80ms,eu:asia=240ms,us:asia=150ms";
+
+test.each([
+  ["the network", "5 nodes, round trip 240 ms"],
+  ["the places", "The leader is in eu, and the client in us."],
+  ["the hardest loss", "first watched with us lost and the leader in eu"],
+  ["the loss of a site", " 2000-4000 250 1200 130/260 2400/4800 3000/6000 3 0 in 2 m 100% 0 16 "],
+  ["the advice", "After the loss of eu, another site leads in about 3000 ms."],
+  ["the command that checks", `graft timing --clients-only ${SITES} --jitter 0ms`],
+  ["the command for a real nats-server", "--case crash-503-idle --nodes 5 --rtt 240ms --jitter 0ms"],
+])("with sites, the report of graft timing shows %s", async (_, expected) => {
+  const text = await timing(`${SITES} --election-timeout 1s,2s --heartbeat 250 --duration 2m`);
+  expect(text).toContain(expected);
+  expect(text).not.toContain("no majority");
+});
+
+test("graft timing names a site whose loss would leave no majority, in its advice and in its JSON", async () => {
+  const line = "--sites eu=3,us=2 --rtt 80ms --election-timeout 2s";
+  const text = await timing(line);
+  expect(text).toMatch(/Recommended, both.* the loss of eu would leave no majority/);
+  expect(text).not.toMatch(/site loss|loss of us would/);
+  expect(await timing(line, "--json")).toContain('"criticalSites":["eu"]');
 });
 
 test("while graft timing simulates, it shows the finished settings and the time so far", async () => {
@@ -157,6 +186,18 @@ test("graft timing --measure shows the worst delay of any node, and the time tha
   expect(text).toContain(
     "--heartbeat 50ms --lease 250ms (false elections). It replaces a frozen leader in about 600 ms",
   );
+});
+
+test("graft timing --measure gives the measured round trip to every pair of --sites, and keeps their size", async () => {
+  const setting = { electionTimeoutMinMs: 500, electionTimeoutMaxMs: 1000, heartbeatMs: 50, leaseMs: 250 };
+  const report = { setting, coveredMs: 40_000, rttMs: 90, followers: [], syncMs: 5, pauseMs: 120 };
+  const nodes = [{ id: "n1", detail: { id: "n1", report: { voters: ["n1"] } } }];
+  vi.spyOn(statuses, "requestStatus").mockResolvedValue({ state: "healthy", leader: "n1", nodes } as never);
+  vi.spyOn(choices, "chooseCluster").mockReturnValue();
+  const channel = { request: async () => encodeDelays(report), close: async () => undefined };
+  vi.spyOn(channels, "openOperatorChannel").mockResolvedValue(channel as never);
+  const text = await timing("--measure --sites eu=2,us=2,asia=1 --election-timeout 2s");
+  expect(text).toMatch(/5 nodes, round trip 90 ms.* with round trips of 90ms\./);
 });
 
 test("graft timing --measure names the only node with a long round trip before it advises timeouts", async () => {
