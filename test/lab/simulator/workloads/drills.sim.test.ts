@@ -139,7 +139,7 @@ const FAR_SITE: Setup = { ...SITE, distanceMs: 66, driftMax: 0 };
 /** The shortest lease of which 90% outlast the round trip that the limits allow. */
 const PROMISED_LEASE_MS = Math.floor(stepTimesOf(FAR_SITE).roundTripMs / 0.9) + 1;
 
-/** Freezes the leader of a cluster whose nodes are really `distanceMs` apart. Resolves to the violations and the trace. */
+/** Freezes the leader of a cluster whose nodes are really `distanceMs` apart. */
 async function freezeFarApart(leaseMs: number, distanceMs: number) {
   const lines: string[] = [];
   const setup = { ...FAR_SITE, distanceMs };

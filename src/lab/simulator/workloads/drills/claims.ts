@@ -9,7 +9,7 @@ const PRESENCE_MS = 100;
 /** Some waits outlast the three seconds of one stream of grants. */
 const HOLD_MS_MAX = 4000;
 
-export interface LockRequest {
+interface LockRequest {
   isGranted(): boolean;
   isLost(): boolean;
   release(): void;
