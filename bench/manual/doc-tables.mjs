@@ -124,12 +124,11 @@ const floorRow = ([title, label]) =>
 
 /** @type {Note} */
 function peerVersions({ cases }, language) {
-  const [etcd, jetStream, redlock] = PEERS.map(
-    (peer) => cases.find(({ name }) => name.includes(`: ${peer}`)).name.split(": ")[1],
+  const peers = PEERS.flatMap(
+    (peer) => cases.find(({ name }) => name.includes(`: ${peer}`))?.name.split(": ")[1] ?? [],
   );
-  return [`The peers are ${etcd}, ${jetStream} and ${redlock}.`, `对比系统为 ${etcd}、${jetStream} 和 ${redlock}。`][
-    language
-  ];
+  const last = peers.pop();
+  return [`The peers are ${peers.join(", ")} and ${last}.`, `对比系统为 ${peers.join("、")} 和 ${last}。`][language];
 }
 
 const degradedRow = (name, label) =>
@@ -191,6 +190,7 @@ export const TABLES = {
   puts: {
     head: ["measure | graft-ts | etcd | JetStream | redlock", "指标 | graft-ts | etcd | JetStream | redlock"],
     rows: PUTS.map((figure) => peersRow("puts", figure)),
+    note: peerVersions,
   },
   floor: {
     head: [
