@@ -32,6 +32,20 @@ let lastZone: { readonly name: string; readonly offsets: Intl.DateTimeFormat } |
 
 const twoDigits = (value: number): string => String(value).padStart(2, "0");
 
+export const SIZE_UNITS: readonly (readonly [name: string, size: number])[] = [
+  ["TiB", 2 ** 40],
+  ["GiB", 2 ** 30],
+  ["MiB", 2 ** 20],
+  ["KiB", 2 ** 10],
+  ["B", 1],
+];
+
+/** Rounds to one decimal, as in `1.5GiB`. */
+export function formatSize(bytes: number): string {
+  const [name = "B", size = 1] = SIZE_UNITS.find(([, size]) => bytes >= size) ?? [];
+  return `${Number((bytes / size).toFixed(1))}${name}`;
+}
+
 /** Formats a size in at most five columns, such as `512`, `3.4K`, `256K` or `17G`. K means 1024. */
 export function formatBytes(bytes: number): string {
   let value = bytes;

@@ -1,7 +1,7 @@
 /** The messages of `graft status`. The dashboard describes alarms with the same sentences. */
 import type { Alarm } from "../lib/operations/operator/node-status.ts";
 import { STATUS_EN } from "./en/status.ts";
-import { formatBytes, formatSpan } from "./format.ts";
+import { formatSize, formatSpan } from "./format.ts";
 import type { Language } from "./language.ts";
 import { createTranslator } from "./translator.ts";
 import { STATUS_ZH } from "./zh/status.ts";
@@ -20,8 +20,8 @@ export function alarmText({ type, node, values, message }: Alarm, language: Lang
   if (type === "memory" && Number(values.machineBytes) > Number(values.storeBytes))
     return translate("alarm.memory.machine", {
       node: node ?? "",
-      machine: formatBytes(Number(values.machineBytes)),
-      store: formatBytes(Number(values.storeBytes)),
+      machine: formatSize(Number(values.machineBytes)),
+      store: formatSize(Number(values.storeBytes)),
     });
   if (type === "memory") return translate("alarm.memory", { node: node ?? "" });
   if ((type === "diskSlow" || type === "leaseTooShort") && values.handler !== undefined)

@@ -1,17 +1,10 @@
 /** Reads and writes the values of limits as people type them: `storeBytes=4GiB`, `leaseTtlMs=1m`, `leases=500`. */
+import { SIZE_UNITS } from "../../i18n/format.ts";
 import { parseDurationMs } from "../../lib/platform/duration.ts";
 import { toHalfWidth } from "../../lib/platform/full-width.ts";
 import { parseWholeNumber } from "./duration.ts";
 
 type Units = readonly (readonly [name: string, size: number])[];
-
-const SIZE_UNITS: Units = [
-  ["TiB", 2 ** 40],
-  ["GiB", 2 ** 30],
-  ["MiB", 2 ** 20],
-  ["KiB", 2 ** 10],
-  ["B", 1],
-];
 
 const TIME_UNITS: Units = [
   ["h", 3_600_000],
@@ -45,10 +38,4 @@ export function formatLimitValue(limit: string, value: number): string {
   const units = limit.endsWith("Bytes") ? SIZE_UNITS : limit.endsWith("Ms") ? TIME_UNITS : [];
   const [name = "", size = 1] = units.find(([, size]) => value > 0 && value % size === 0) ?? [];
   return `${value / size}${name}`;
-}
-
-/** Rounds to one decimal, as in `1.5GiB`. */
-export function formatSize(bytes: number): string {
-  const [name = "B", size = 1] = SIZE_UNITS.find(([, size]) => bytes >= size) ?? [];
-  return `${Number((bytes / size).toFixed(1))}${name}`;
 }

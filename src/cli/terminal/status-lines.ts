@@ -2,7 +2,7 @@
  * Describes the status of a cluster for people: the verdict, a table of the nodes, the store, the last
  * leader change and the alarms.
  */
-import { formatBytes, formatTime } from "../../i18n/format.ts";
+import { formatBytes, formatSize, formatTime } from "../../i18n/format.ts";
 import type { Language } from "../../i18n/language.ts";
 import { type NumberFormat, SHORT_NUMBERS, WHOLE_NUMBERS } from "../../i18n/large-numbers.ts";
 import { translatorFor } from "../../i18n/messages.ts";
@@ -19,7 +19,6 @@ import {
 } from "../../lib/operations/operator/cluster-status.ts";
 import type { NodeStatus, StoreUsage } from "../../lib/operations/operator/node-status.ts";
 import { MEMORY_WARNING_PERCENT } from "../../lib/raft/ports/memory.ts";
-import { formatSize } from "../args/limit-values.ts";
 import { clustersById, conflictLines, hasRival, otherClusterLines } from "./status-clusters.ts";
 import { endedAlarmLines, findingLines } from "./status-findings.ts";
 import { memberLines, verdictOf } from "./status-verdict.ts";

@@ -1,6 +1,7 @@
 /** How the values of limits such as storeBytes are parsed from the command line, and formatted for output. */
 import { expect, test } from "vitest";
-import { formatLimitValue, formatSize, parseLimitValue } from "../../../src/cli/args/limit-values.ts";
+import { formatLimitValue, parseLimitValue } from "../../../src/cli/args/limit-values.ts";
+import { formatSize } from "../../../src/i18n/format.ts";
 
 test.each([
   ["storeBytes", "4GiB", 4 * 2 ** 30],

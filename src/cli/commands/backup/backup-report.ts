@@ -3,7 +3,7 @@
  * description of a file or folder.
  */
 import { BACKUP_EN } from "../../../i18n/en/backup.ts";
-import { formatBytes } from "../../../i18n/format.ts";
+import { formatBytes, formatSize } from "../../../i18n/format.ts";
 import { createTranslator, textsOf } from "../../../i18n/messages.ts";
 import { columns, printable } from "../../../i18n/text-width.ts";
 import { BACKUP_ZH } from "../../../i18n/zh/backup.ts";
@@ -106,7 +106,7 @@ const backupRows = (translate: Translate, found: BackupInfo): Row[] => [
   [
     translate("row.machine"),
     found.hasStateMachine
-      ? translate("machine.sized", { size: formatBytes(found.machineBytes) })
+      ? translate("machine.sized", { size: formatSize(found.machineBytes) })
       : translate("machine.store"),
   ],
   [translate("row.size"), formatBytes(found.bytes)],

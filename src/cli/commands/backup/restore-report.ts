@@ -1,6 +1,6 @@
 /** What `graft restore` and `graft rescue` share: their flags, and the report of the cluster that they have written. */
 import { RESTORE_EN } from "../../../i18n/en/restore.ts";
-import { formatBytes, formatSpan } from "../../../i18n/format.ts";
+import { formatSize, formatSpan } from "../../../i18n/format.ts";
 import { createTranslator, textsOf } from "../../../i18n/messages.ts";
 import { printable } from "../../../i18n/text-width.ts";
 import { RESTORE_ZH } from "../../../i18n/zh/restore.ts";
@@ -52,7 +52,7 @@ export function reportCluster(
   if (lockWaitMs < longestTtlMs) run.printError(translate("shortWait", { ttl: formatSpan(longestTtlMs) }));
   const contents = translate(made.hasStateMachine ? "keysAndMachine" : "keys", {
     keys,
-    size: formatBytes(made.machineBytes),
+    size: formatSize(made.machineBytes),
   });
   run.print(translate("done", { folder: printable(folder), cluster, node, contents, index }));
   if (made.namespaces > 0) run.print(translate("namespaces", { namespaces: made.namespaces }));

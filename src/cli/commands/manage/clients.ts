@@ -1,12 +1,11 @@
 /** `graft clients`: lists the clients that have a lease, and evicts one. */
-import { formatSpan } from "../../../i18n/format.ts";
+import { formatSize, formatSpan } from "../../../i18n/format.ts";
 import { printable, tableLines } from "../../../i18n/text-width.ts";
 import type { ClientStatus } from "../../../lib/operations/manage/messages.ts";
 import type { Operator } from "../../../lib/operations/manage/operator.ts";
 import { optionalFlag, parseName } from "../../args/arguments.ts";
 import { clientFlags, NAMESPACE_FLAG, targetOf } from "../../args/client-flags.ts";
 import { switchFlag } from "../../args/flags.ts";
-import { formatSize } from "../../args/limit-values.ts";
 import type { ExitCode } from "../../framework/command.ts";
 import { type CommandRun, defineCommand } from "../../framework/define-command.ts";
 import { asOperator, formatAge, shownOperand } from "../../framework/operator.ts";

@@ -1,10 +1,12 @@
 /** `graft limits`: shows and changes the limits of one namespace. */
+
+import { formatSize } from "../../../i18n/format.ts";
 import { tableLines } from "../../../i18n/text-width.ts";
 import type { Operator } from "../../../lib/operations/manage/operator.ts";
 import { DEFAULT_NAMESPACE } from "../../../lib/raft/ports/store.ts";
 import { isLimitName, type NamespaceLimits, type StoreLimits } from "../../../lib/store/limits.ts";
 import { clientFlags, NAMESPACE_FLAG, type StoreTarget, storeTargetOf } from "../../args/client-flags.ts";
-import { formatLimitValue, formatSize } from "../../args/limit-values.ts";
+import { formatLimitValue } from "../../args/limit-values.ts";
 import { type CommandRun, defineCommand } from "../../framework/define-command.ts";
 import { asOperator, asOperatorOrClient } from "../../framework/operator.ts";
 import { thisProcess } from "../../framework/this-process.ts";

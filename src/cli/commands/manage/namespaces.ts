@@ -1,4 +1,6 @@
 /** `graft namespaces`: lists, creates and deletes namespaces. */
+
+import { formatSize } from "../../../i18n/format.ts";
 import { tableLines } from "../../../i18n/text-width.ts";
 import type { Operator } from "../../../lib/operations/manage/operator.ts";
 import { DEFAULT_NAMESPACE } from "../../../lib/raft/ports/store.ts";
@@ -6,7 +8,6 @@ import type { NamespaceLimits } from "../../../lib/store/limits.ts";
 import { parseName } from "../../args/arguments.ts";
 import { type ClusterTarget, clientFlags, targetOf } from "../../args/client-flags.ts";
 import { switchFlag } from "../../args/flags.ts";
-import { formatSize } from "../../args/limit-values.ts";
 import { usageError } from "../../args/usage.ts";
 import type { StoppableEnvironment } from "../../environment.ts";
 import type { ExitCode } from "../../framework/command.ts";

@@ -1,12 +1,13 @@
 /** What `graft namespaces`, `limits` and `clients` share: their catalog, and the limits that they parse and check. */
 import { MANAGE_EN } from "../../../i18n/en/manage.ts";
+import { formatSize } from "../../../i18n/format.ts";
 import { createTranslator, textsOf } from "../../../i18n/messages.ts";
 import { suggest } from "../../../i18n/suggest.ts";
 import { MANAGE_ZH } from "../../../i18n/zh/manage.ts";
 import type { Operator } from "../../../lib/operations/manage/operator.ts";
 import { toHalfWidth } from "../../../lib/platform/full-width.ts";
 import { NAMESPACE_LIMIT_RANGES, type NamespaceLimits } from "../../../lib/store/limits.ts";
-import { formatLimitValue, formatSize, parseLimitValue } from "../../args/limit-values.ts";
+import { formatLimitValue, parseLimitValue } from "../../args/limit-values.ts";
 import { usageError } from "../../args/usage.ts";
 import type { CommandRun } from "../../framework/define-command.ts";
 import { shownOperand } from "../../framework/operator.ts";

@@ -90,7 +90,7 @@ test.each([
   const snapshot = (): Uint8Array[] => [new Uint8Array(300 * 1024), new Uint8Array(200 * 1024)];
   const replica = replicaOf({ apply: nothing, query: nothing, snapshot, restore: async () => undefined });
   const file = await backupOf(replica, { hasStateMachine: true });
-  const size = formatBytes(500 * 1024);
+  const size = "500KiB";
   expect((await run(VERIFY_COMMAND, [file])).stdout).toContain(`state machine  the application's own, ${size}\n`);
   expect(JSON.parse((await run(VERIFY_COMMAND, [file, "--json"])).stdout).machineBytes).toBe(500 * 1024);
   const { stdout } = await run(RESTORE_COMMAND, [file, "--data", await testFolder()]);
