@@ -35,7 +35,6 @@ function clauses(translate: Translate, fault: Fault<string>): string[] {
     case "clog":
     case "disconnect":
     case "tornWrite":
-    case "powerLoss":
     case "isolate": {
       const { type, nodes } = fault;
       return nodes.map((node) => translate(`prompt.did.${type}`, { node }));
@@ -69,18 +68,9 @@ function clauses(translate: Translate, fault: Fault<string>): string[] {
     case "brokerStop":
     case "brokerPause":
       return [translate(`prompt.did.${fault.type}`)];
-    // The prompt refuses these, or answers them itself.
+    // The prompt answers `heal` itself, and has no command for the faults of a client.
     case "heal":
     case "ofClient":
-    case "clients":
-    case "hold":
-    case "release":
-    case "deliver":
-    case "drop":
-    case "duplicate":
-    case "suspend":
-    case "copy":
-    case "rival":
       return [fault.type];
   }
 }

@@ -8,7 +8,7 @@
 
 import { toHalfWidth } from "../../lib/platform/full-width.ts";
 import { CHAOS_LEVELS } from "../chaos/plan.ts";
-import { SIMULATED_KEYWORDS } from "../faults/kinds-of-fault.ts";
+import { isLiveFault } from "../faults/kinds-of-fault.ts";
 import { NO_PLACES, type Places } from "../faults/sites.ts";
 import { type ExpectedToken, ParseError, type SyntaxProblem, TokenCursor } from "../scenario/language/cursor.ts";
 import { Names, NODE_ID, needNode, needNumber, takeLifetime, takeNode } from "../scenario/language/keywords.ts";
@@ -16,7 +16,13 @@ import { takeFault, takeFaultEnding } from "../scenario/language/parse-fault.ts"
 import { failAt, type KeyCommand, needKeyCommand } from "../scenario/language/parse-key.ts";
 import { type ParsedLine, type PromptCommand, SEED_MAX } from "./prompt-command.ts";
 import { guessedCondition } from "./prompt-guesses.ts";
-import { isPromptKeyword, LIVE_FAULT_KEYWORDS, PROMPT_KEYWORDS, type PromptKeyword } from "./prompt-tokens.ts";
+import {
+  isPromptKeyword,
+  LIVE_FAULT_KEYWORDS,
+  PROMPT_KEYWORDS,
+  type PromptKeyword,
+  REFUSED_KEYWORDS,
+} from "./prompt-tokens.ts";
 
 /** Accepts only the nodes that exist, so that a mistyped id is reported at its column. */
 class ClusterNames extends Names {
@@ -43,7 +49,7 @@ export function parsePromptLine(line: string, nodeIds: readonly string[], places
   if (keyword === "" || keyword.startsWith("#")) return { type: "nothing" };
   const condition = guessedCondition(line, isLinkCondition);
   if (condition !== null) return { type: "problem", problem: { type: "needsLink", column, condition } };
-  if (SIMULATED_KEYWORDS.includes(keyword))
+  if (REFUSED_KEYWORDS.includes(keyword))
     return { type: "problem", problem: { type: "simulatedOnly", column, keyword } };
   if (!isPromptKeyword(keyword)) return { type: "problem", problem: { type: "unknownCommand", column, keyword } };
   try {
@@ -117,7 +123,8 @@ function needSeed(cursor: TokenCursor): number {
 }
 
 function fault(cursor: TokenCursor, names: Names): PromptCommand {
-  const taken = takeFault(cursor, names) ?? cursor.fail();
+  const taken = takeFault(cursor, names);
+  if (taken === null || !isLiveFault(taken)) return cursor.fail();
   const ending = takeFaultEnding(cursor, taken);
   cursor.end();
   return { type: "fault", fault: taken, ...ending };

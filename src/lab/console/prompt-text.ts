@@ -145,7 +145,6 @@ const FORMS: Readonly<Record<PromptKeyword, readonly string[]>> = {
   disconnect: ["disconnect n3 2s"],
   slow: ["slow n2 20ms every 100ms", "slow leader 50ms every 100ms 5s"],
   tear: ["tear n2"],
-  power: ["power loss n2"],
   cut: ["cut n1 > n2", "cut n1 <> n2 10s", "cut all > leader 5s"],
   partition: ["partition leader | followers", "partition leader", "partition n1 | n2 n3 10s"],
   isolate: ["isolate leader", "isolate n1 5s"],

@@ -44,7 +44,6 @@ export const PROMPT_COMMANDS = [
   more("add", "add"),
   more("remove", "remove n2"),
   more("replace", "replace n3"),
-  more("power", "power loss n2"),
   more("tear", "tear n2"),
   more("corrupt", "corrupt n3 log"),
   more("broker", "broker restart"),
@@ -62,12 +61,15 @@ export const isPromptKeyword = (keyword: string): keyword is PromptKeyword =>
 export const exampleOf = (keyword: PromptKeyword): string =>
   PROMPT_COMMANDS.find((one) => one.keyword === keyword)?.example ?? keyword;
 
+/** The keywords of the faults that need the simulator. Only a scenario plays `power loss` live, as a crash. */
+export const REFUSED_KEYWORDS: readonly string[] = [...SIMULATED_KEYWORDS, "power"];
+
 /**
  * The faults that a live cluster supports. `heal` is left out, because at the prompt it is a command that ends faults
  * of every kind.
  */
 export const LIVE_FAULT_KEYWORDS: readonly string[] = FAULT_KEYWORDS.filter(
-  (keyword) => !SIMULATED_KEYWORDS.includes(keyword) && keyword !== "heal" && keyword !== "clients",
+  (keyword) => !REFUSED_KEYWORDS.includes(keyword) && keyword !== "heal" && keyword !== "clients",
 );
 
 /** Likely guesses, each with the command to suggest instead. */

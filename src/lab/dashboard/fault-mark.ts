@@ -1,10 +1,15 @@
 /** Describes a fault for the page: the nodes and the links that it affects. */
-import type { Fault } from "../faults/fault.ts";
+import type { ScenarioFault } from "../faults/fault.ts";
 import { isBroken, linkFaults } from "../faults/links.ts";
 import { faultText } from "../faults/write-fault.ts";
 import type { FaultMark } from "./protocol.ts";
 
-export function faultMark(id: number, fault: Fault<string>, fromMs: number, statement = faultText(fault)): FaultMark {
+export function faultMark(
+  id: number,
+  fault: ScenarioFault<string>,
+  fromMs: number,
+  statement = faultText(fault),
+): FaultMark {
   const nodes = "nodes" in fault ? fault.nodes : "node" in fault ? [fault.node] : [];
   const links = linkFaults(fault).map((link) => ({
     from: link.from,

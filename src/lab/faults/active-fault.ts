@@ -6,7 +6,7 @@ import type { Fault } from "./fault.ts";
 export interface InjectOptions {
   /**
    * The fault heals itself after this many ms. With null, it lasts until `heal`. Default: the fault's own `forMs`, or
-   * else 60 s. A crash, a stop, a power loss and a wipe last until `heal` by default.
+   * else 60 s. A crash, a stop and a wipe last until `heal` by default.
    */
   readonly forMs?: number | null;
   /** Injects the fault even if it breaks the quorum. Default: false. */

@@ -1,6 +1,6 @@
 /**
  * What a fault is, as plain data. Scenarios, chaos runs, the prompt and `Cluster.inject` all describe faults with these
- * types, and both backends inject them. `Node` is a node's id, or its name in a scenario.
+ * types. `Node` is a node's id, or its name in a scenario.
  */
 import type { DurationRange } from "../../lib/platform/duration.ts";
 
@@ -14,12 +14,12 @@ export interface Filter<Node> {
 
 export const NODE_FAULTS = ["crash", "restart", "stop", "wipe", "resume"] as const;
 
-/** A fault to inject. Where `forMs` is null, the fault sets no duration of its own. */
+/** A fault that a live cluster can have. Where `forMs` is null, the fault sets no duration of its own. */
 export type Fault<Node> =
   /** "crash" kills the process, "stop" closes it gracefully, and "wipe" kills it and erases its disk. */
   | { readonly type: (typeof NODE_FAULTS)[number]; readonly nodes: readonly Node[] }
   | {
-      readonly type: "pause" | "suspend" | "clog" | "disconnect";
+      readonly type: "pause" | "clog" | "disconnect";
       readonly nodes: readonly Node[];
       readonly forMs: number | null;
     }
@@ -33,12 +33,6 @@ export type Fault<Node> =
     }
   /** The node crashes during its next log write, and half of that write reaches the disk. */
   | { readonly type: "tornWrite"; readonly nodes: readonly Node[] }
-  /** The host loses power, and with it all data that was not synced. */
-  | { readonly type: "powerLoss"; readonly nodes: readonly Node[] }
-  /** Starts a second process with the same id on a copy of the node's data folder. */
-  | { readonly type: "copy"; readonly node: Node; readonly as: string }
-  /** Starts another cluster with the same name and ids on the same NATS. `as` names its processes. */
-  | { readonly type: "rival"; readonly as: readonly string[] }
   | { readonly type: "cut"; readonly links: readonly FaultLink<Node>[] }
   /**
    * Separates the sides from each other. In a scenario, a single side is separated from all other nodes. If a side
@@ -48,16 +42,11 @@ export type Fault<Node> =
   | { readonly type: "partition"; readonly sides: readonly (readonly Node[])[]; readonly holds?: true }
   /** Separates each of the nodes from all others. */
   | { readonly type: "isolate"; readonly nodes: readonly Node[] }
-  /** Removes all cuts, partitions, link conditions and blocks. Held messages stay held. */
+  /** Removes all cuts, partitions, link conditions and blocks. */
   | { readonly type: "heal" }
   | { readonly type: "link"; readonly links: readonly FaultLink<Node>[]; readonly weather: LinkCondition }
   /** Drops matching messages until `heal`. */
   | { readonly type: "block"; readonly filter: Filter<Node> }
-  /** Holds matching messages in transit until `release`. */
-  | { readonly type: "hold"; readonly filter: Filter<Node> }
-  /** Stops holding messages and delivers those that are held. */
-  | { readonly type: "release" }
-  | { readonly type: "deliver" | "drop" | "duplicate"; readonly filter: Filter<Node> }
   | { readonly type: "drift"; readonly node: Node; readonly rate: number }
   | { readonly type: "jump"; readonly node: Node; readonly ms: number }
   | { readonly type: "disk"; readonly nodes: readonly Node[]; readonly how: DiskFault }
@@ -67,7 +56,24 @@ export type Fault<Node> =
   /** "brokerStop" closes the connections and the port. "brokerPause" leaves them open but forwards nothing. */
   | { readonly type: "brokerStop" | "brokerPause"; readonly forMs: number | null }
   /** Hits the application's clients of this name on a live cluster. */
-  | { readonly type: "ofClient"; readonly client: string; readonly how: LastingClientFault }
+  | { readonly type: "ofClient"; readonly client: string; readonly how: LastingClientFault };
+
+/** A fault in a scenario, which may also be one that only the simulator or the player of scenarios can inject. */
+export type ScenarioFault<Node> =
+  | Fault<Node>
+  /** Like a pause, but the monotonic clock stands still too. */
+  | { readonly type: "suspend"; readonly nodes: readonly Node[]; readonly forMs: number | null }
+  /** The host loses power, and with it all data that was not synced. */
+  | { readonly type: "powerLoss"; readonly nodes: readonly Node[] }
+  /** Starts a second process with the same id on a copy of the node's data folder. */
+  | { readonly type: "copy"; readonly node: Node; readonly as: string }
+  /** Starts another cluster with the same name and ids on the same NATS. `as` names its processes. */
+  | { readonly type: "rival"; readonly as: readonly string[] }
+  /** Holds matching messages in transit until `release`, also beyond a `heal`. */
+  | { readonly type: "hold"; readonly filter: Filter<Node> }
+  /** Stops holding messages and delivers those that are held. */
+  | { readonly type: "release" }
+  | { readonly type: "deliver" | "drop" | "duplicate"; readonly filter: Filter<Node> }
   /** Runs `count` clients that write and read until the scenario ends or the count changes. */
   | { readonly type: "clients"; readonly count: number };
 

@@ -1,6 +1,6 @@
 /** Translates a network fault into rules for links. A link has one direction, and an end of null matches any node. */
 import type { NodeId } from "../../lib/raft/core/types.ts";
-import type { Fault, FaultLink } from "./fault.ts";
+import type { FaultLink, ScenarioFault } from "./fault.ts";
 import { isOfNetwork } from "./kinds-of-fault.ts";
 import { MESSAGE_KINDS } from "./message-kinds.ts";
 import type { LinkFault } from "./node-faults.ts";
@@ -12,7 +12,7 @@ const between = (sides: readonly (readonly NodeId[])[]): FaultLink<NodeId>[] =>
     sides.flatMap((other) => (side === other ? [] : side.flatMap((from) => other.map((to) => ({ from, to }))))),
   );
 
-export function linkFaults(fault: Fault<NodeId>): readonly LinkFault[] {
+export function linkFaults(fault: ScenarioFault<NodeId>): readonly LinkFault[] {
   if (!isOfNetwork(fault)) return [];
   switch (fault.type) {
     case "cut":

@@ -8,7 +8,7 @@
  * - Any other condition, such as a stuck disk, lasts until the last fault that causes it has ended.
  */
 import type { NodeId } from "../../lib/raft/core/types.ts";
-import type { DiskFault, Fault } from "./fault.ts";
+import type { DiskFault, ScenarioFault } from "./fault.ts";
 import { nodesOf } from "./kinds-of-fault.ts";
 import { linkFaults } from "./links.ts";
 import type { DiskCondition, NodeFaults } from "./node-faults.ts";
@@ -25,23 +25,23 @@ export const NO_FAULTS: NodeFaults = {
 };
 
 /** Returns whether `earlier` has no effect while `later` lasts. Both must have been split, so each names one node. */
-export function hides(later: Fault<NodeId>, earlier: Fault<NodeId>): boolean {
+export function hides(later: ScenarioFault<NodeId>, earlier: ScenarioFault<NodeId>): boolean {
   const setting = settingOf(later);
   return setting !== null && setting === settingOf(earlier) && nodesOf(later)[0] === nodesOf(earlier)[0];
 }
 
 /** Returns the value that a fault sets, if a node has only one such value. */
-function settingOf(fault: Fault<NodeId>): "busy" | "clockRate" | "slowMs" | null {
+function settingOf(fault: ScenarioFault<NodeId>): "busy" | "clockRate" | "slowMs" | null {
   if (fault.type === "slowLoop") return "busy";
   if (fault.type === "drift") return "clockRate";
   return fault.type === "disk" && fault.how.type === "slow" ? "slowMs" : null;
 }
 
 /** `faults` are all that have not ended, in the order in which they began, so a later one overwrites what it hides. */
-export const planFor = (node: NodeId, faults: readonly Fault<NodeId>[]): NodeFaults =>
+export const planFor = (node: NodeId, faults: readonly ScenarioFault<NodeId>[]): NodeFaults =>
   faults.reduce((plan, fault) => withFault(plan, fault, node), NO_FAULTS);
 
-function withFault(plan: NodeFaults, fault: Fault<NodeId>, node: NodeId): NodeFaults {
+function withFault(plan: NodeFaults, fault: ScenarioFault<NodeId>, node: NodeId): NodeFaults {
   const links = linkFaults(fault).filter(({ from, to }) => [from, to].some((end) => end === null || end === node));
   if (links.length > 0) return { ...plan, links: [...plan.links, ...links] };
   if (!nodesOf(fault).includes(node)) return plan;

@@ -4,7 +4,7 @@
  */
 import { CLUSTER_SIZE_MAX } from "../../lib/node/options.ts";
 import type { NodeId } from "../../lib/raft/core/types.ts";
-import type { Fault } from "./fault.ts";
+import type { Fault, ScenarioFault } from "./fault.ts";
 
 /** Has the names and the shape of the options of `startCluster`. */
 export interface SiteLayout {
@@ -119,7 +119,10 @@ export function onTwoSides(sides: Sides, nodeSites: Places["nodeSites"]): string
 }
 
 /** Turns a partition that names sites or clients into one of the nodes that it separates. */
-export function amongNodes(fault: Fault<NodeId>, nodeSites: ReadonlyMap<NodeId, string | null>): Fault<NodeId> {
+export function amongNodes<F extends ScenarioFault<NodeId>>(
+  fault: F,
+  nodeSites: ReadonlyMap<NodeId, string | null>,
+): F | Fault<NodeId> {
   if (fault.type !== "partition" || fault.holds !== true) return fault;
   const nodesOn = (side: readonly string[]): NodeId[] =>
     [...nodeSites].filter(([id, site]) => side.some((name) => name === id || name === site)).map(([id]) => id);

@@ -2,7 +2,7 @@
  * Formats a fault in the scenario language. `parse-fault.ts` reads the text back as the same fault, so a line from a
  * log or a timeline can be pasted into a scenario. Only the faults of an application's clients have no statement.
  */
-import type { DiskFault, Fault, FaultLink, Filter, LinkCondition } from "./fault.ts";
+import type { DiskFault, FaultLink, Filter, LinkCondition, ScenarioFault } from "./fault.ts";
 
 const lasting = (forMs: number | null): string => (forMs === null ? "" : ` for ${forMs}ms`);
 const list = (nodes: readonly string[]): string => nodes.join(" ");
@@ -36,7 +36,7 @@ function diskText(how: DiskFault): string {
 
 const signed = (rate: number): string => `${rate < 1 ? "" : "+"}${percent(rate - 1)}`;
 
-export function faultText(fault: Fault<string>): string {
+export function faultText(fault: ScenarioFault<string>): string {
   switch (fault.type) {
     case "crash":
     case "restart":

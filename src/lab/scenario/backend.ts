@@ -4,7 +4,7 @@
  * the cluster's observable state.
  */
 import type { RoleName } from "../../lib/raft/core/effect.ts";
-import type { Fault } from "../faults/fault.ts";
+import type { ScenarioFault } from "../faults/fault.ts";
 import type { MessageType } from "../faults/message-kinds.ts";
 import type { ClientHost } from "../workload/clients/process.ts";
 import type { ScenarioCluster, ScenarioOperation } from "./language/syntax.ts";
@@ -113,7 +113,7 @@ export interface Backend {
    * With `forMs`, the fault is undone after that time.
    * @throws UnsupportedAction if the backend cannot inject the fault
    */
-  fault(fault: Fault<string>, forMs?: number): Promise<void>;
+  fault(fault: ScenarioFault<string>, forMs?: number): Promise<void>;
   /** Returns the keys for which a client of `clients N` has had a write acknowledged. */
   loadKeys(): readonly string[];
   /** Starts the processes of named clients. The caller ends them. */

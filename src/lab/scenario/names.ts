@@ -1,5 +1,5 @@
 /** Remembers the names that `let` has given, and resolves the names in a line against a view of the cluster. */
-import type { Fault } from "../faults/fault.ts";
+import type { ScenarioFault } from "../faults/fault.ts";
 import { onTwoSides, type Places } from "../faults/sites.ts";
 import { type ClusterView, type ScenarioRequest, UnsupportedAction } from "./backend.ts";
 import { highestTerm, leaderOf, UnresolvedName } from "./conditions.ts";
@@ -44,7 +44,7 @@ export class ScenarioNames {
   }
 
   /** Replaces the node names in the fault with ids. @throws UnsupportedAction if a name is on two sides */
-  inFault(named: Fault<NodeName>, view: ClusterView, places: Places): Fault<string> {
+  inFault(named: ScenarioFault<NodeName>, view: ClusterView, places: Places): ScenarioFault<string> {
     // A node that has not been added yet can be partitioned off, but no other fault applies to it.
     const roster = rosterOf(named.type === "partition" ? view : withoutReserve(view));
     const idsOf = (name: NodeName): readonly string[] => {

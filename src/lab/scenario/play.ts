@@ -8,7 +8,7 @@
  */
 
 import type { OnLongSearch } from "../checkers/linearizability.ts";
-import type { Fault } from "../faults/fault.ts";
+import type { ScenarioFault } from "../faults/fault.ts";
 import { grownNodeSitesOf, type Places, siteNamesOf } from "../faults/sites.ts";
 import { WriteAudit } from "./audit.ts";
 import type { Backend, ClusterView, Finding } from "./backend.ts";
@@ -160,7 +160,7 @@ class Play {
     }
   }
 
-  async #fault(named: Fault<NodeName>, forMs?: number): Promise<void> {
+  async #fault(named: ScenarioFault<NodeName>, forMs?: number): Promise<void> {
     const backend = this.#backend;
     const fault = this.#names.inFault(named, backend.currentView(), { ...this.#sites, clients: this.#clients.names });
     await backend.fault(fault, forMs);

@@ -1,6 +1,6 @@
 /** Replaces the node names in a fault with ids. Names are resolved at the moment when the fault is due. */
 
-import type { Fault, FaultLink } from "../faults/fault.ts";
+import type { Fault, FaultLink, ScenarioFault } from "../faults/fault.ts";
 import { meansNodes, NO_PLACES, type Places, withTheRest } from "../faults/sites.ts";
 import type { NodeName } from "./language/syntax.ts";
 
@@ -30,12 +30,12 @@ const followersIn = ({ leader, ids, isRunning }: NodeRoster): readonly string[] 
   ids.filter((id) => id !== leader && isRunning(id));
 
 /** To isolate a site or a client is to partition it from all other sites and nodes. */
-export function resolvedFault(
-  fault: Fault<NodeName>,
+export function resolvedFault<F extends ScenarioFault<NodeName>>(
+  fault: F,
   idOf: IdOf,
   idsOf: IdsOf,
   places: Places = NO_PLACES,
-): Fault<string> {
+): F | Fault<string> {
   const all = (names: readonly NodeName[]): string[] => [...new Set(names.flatMap(idsOf))];
   const isSiteOrClient = (name: string): boolean =>
     !meansNodes(name) && (places.sites.includes(name) || places.clients.includes(name));

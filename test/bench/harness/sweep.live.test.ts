@@ -156,6 +156,12 @@ describe("a sweep over election timeouts", () => {
     ]);
   });
 
+  test("passes its sites on to the suggested `graft timing` command", async () => {
+    const network = "--sites a=1,b=1,c=1 --rtt a:b=20,a:c=40,b:c=40";
+    const { out } = await bench(`--election-timeout 500,1000 ${network}`);
+    expect(out).toContain(`graft timing --election-timeout 500-1000,1000-2000 ${network}`);
+  });
+
   test("suggests one `graft timing` command for each round-trip time, with the cluster size capped at 9", async () => {
     const { out } = await bench(`${TIMEOUTS} --nodes 9,11 --rtt 0,20`);
     expect(commandsIn(out)).toEqual([`${TIMEOUTS} --nodes 9 --rtt 0`, `${TIMEOUTS} --nodes 9 --rtt 20`]);

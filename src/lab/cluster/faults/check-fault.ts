@@ -7,8 +7,8 @@ import { DURATION_MS_MAX } from "../../../lib/platform/timer-duration.ts";
 import { checkOptionNames } from "../../../lib/platform/unknown-options.ts";
 import { DRIFT_MAX, type NodeId } from "../../../lib/raft/core/types.ts";
 import type { InjectOptions } from "../../faults/active-fault.ts";
-import type { Fault, LinkCondition } from "../../faults/fault.ts";
-import { isOfBroker, isOfNetwork, isRefused, nodesOf } from "../../faults/kinds-of-fault.ts";
+import type { Fault, LinkCondition, ScenarioFault } from "../../faults/fault.ts";
+import { isLiveFault, isOfBroker, isOfNetwork, nodesOf } from "../../faults/kinds-of-fault.ts";
 import { MESSAGE_KINDS } from "../../faults/message-kinds.ts";
 import { checkFaultShape } from "./fault-shape.ts";
 
@@ -30,10 +30,15 @@ export function checkedFaultOptions<T extends Pick<InjectOptions, "force">>(
   return { ...options, force: Boolean(force) };
 }
 
+/** JavaScript callers can pass any fault of a scenario. */
+function refuseSimulated(fault: ScenarioFault<NodeId>): void {
+  if (isRecord(fault) && typeof fault.type === "string" && !isLiveFault(fault))
+    throw invalidOption("fault", fault.type, "a fault that a live cluster can have, not only a simulated one");
+}
+
 /** `check-partition.ts` checks the sides of a partition. @throws GraftError INVALID_OPTION, UNKNOWN_NODE */
 export function checkFault(fault: Fault<NodeId>, known: readonly NodeId[], force: boolean): void {
-  if (isRecord(fault) && typeof fault.type === "string" && isRefused(fault))
-    throw invalidOption("fault", fault.type, "a fault that a live cluster can have, not only a simulated one");
+  refuseSimulated(fault);
   checkFaultShape(fault);
   if (fault.type === "partition") return;
   // A scenario may cut off a node that has not been added yet.
@@ -58,7 +63,6 @@ export function checkFault(fault: Fault<NodeId>, known: readonly NodeId[], force
       return between("downMs", fault.downMs, 0, DURATION_MS_MAX);
     case "crash":
     case "stop":
-    case "powerLoss":
     case "wipe":
     case "tornWrite":
     case "restart":
@@ -73,15 +77,6 @@ export function checkFault(fault: Fault<NodeId>, known: readonly NodeId[], force
     case "heal":
     case "brokerStop":
     case "brokerPause":
-    case "clients":
-    case "hold":
-    case "release":
-    case "deliver":
-    case "drop":
-    case "duplicate":
-    case "suspend":
-    case "copy":
-    case "rival":
       return;
   }
   return fault satisfies never;

@@ -6,7 +6,6 @@
 import { invalidOption, isRecord } from "../../../lib/errors.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { DiskFault, Fault, LinkCondition } from "../../faults/fault.ts";
-import type { TypeIn } from "../../faults/kinds-of-fault.ts";
 
 /** Throws INVALID_OPTION, naming `option`, if the value has the wrong shape. */
 type Check = (option: string, value: unknown) => void;
@@ -65,12 +64,11 @@ const DISK: Record<DiskFault["type"], Fields> = { slow: { ms: number }, stuck: {
  * The faults that a live cluster supports. `forMs` may be left out, and is checked together with
  * the option of that name.
  */
-const FAULTS: Record<Exclude<Fault<NodeId>["type"], TypeIn<"simulated" | "scenario">>, Fields> = {
+const FAULTS: Record<Fault<NodeId>["type"], Fields> = {
   crash: { nodes },
   restart: { nodes },
   stop: { nodes },
   wipe: { nodes },
-  powerLoss: { nodes },
   tornWrite: { nodes },
   pause: { nodes },
   resume: { nodes },

@@ -4,6 +4,7 @@
  */
 import { GraftError } from "../../../lib/errors.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
+import type { Fault } from "../../faults/fault.ts";
 import { isOfNode, nodesOf, type TypeIn, takesDown } from "../../faults/kinds-of-fault.ts";
 import { allOrFirstError } from "../all.ts";
 import type { FaultList } from "./fault-list.ts";
@@ -13,6 +14,8 @@ import { PreventedStarts } from "./prevented-starts.ts";
 import { FaultRestarts } from "./restarts.ts";
 
 type Nodes = Pick<FaultyCluster, "nodeIds" | "faultyNode" | "loseDisk" | "flipBit" | "replace" | "onStaysDown">;
+
+type Outage = Extract<TypeIn<"down">, Fault<NodeId>["type"]>;
 
 export class NodeOutages {
   readonly #cluster: Nodes;
@@ -34,7 +37,7 @@ export class NodeOutages {
     return this.#list.listed.some(({ fault }) => takesDown(fault) && nodesOf(fault).includes(id));
   }
 
-  takeDown(nodes: readonly NodeId[], type: TypeIn<"down">): Promise<void> {
+  takeDown(nodes: readonly NodeId[], type: Outage): Promise<void> {
     return each(nodes, (id) => this.#restarts.falls(id, this.#stop(id, type)));
   }
 
@@ -107,13 +110,12 @@ export class NodeOutages {
     });
   }
 
-  async #stop(id: NodeId, type: TypeIn<"down">): Promise<void> {
+  async #stop(id: NodeId, type: Outage): Promise<void> {
     const node = this.#cluster.faultyNode(id);
     switch (type) {
       case "stop":
         return node.shutDown();
       case "crash":
-      case "powerLoss":
         return node.terminate();
       case "wipe":
         await node.terminate();

@@ -73,7 +73,6 @@ function stops(fault: Fault<NodeId>, node: NodeId): boolean {
     case "restart":
     case "stop":
     case "wipe":
-    case "powerLoss":
     case "tornWrite":
     case "pause":
     case "clog":
@@ -96,15 +95,6 @@ function stops(fault: Fault<NodeId>, node: NodeId): boolean {
     case "brokerStop":
     case "brokerPause":
     case "ofClient":
-    case "clients":
-    case "hold":
-    case "release":
-    case "deliver":
-    case "drop":
-    case "duplicate":
-    case "suspend":
-    case "copy":
-    case "rival":
       return false;
   }
 }

@@ -1,25 +1,25 @@
 /** Works out from a scenario's statements when each fault that the ring marks begins and ends. */
-import type { Fault } from "../../faults/fault.ts";
+import type { ScenarioFault } from "../../faults/fault.ts";
 import { isOfNetwork, nodesOf, split } from "../../faults/kinds-of-fault.ts";
 import { hides } from "../../faults/node-plan.ts";
 import { faultMark } from "../fault-mark.ts";
 import type { FaultMark } from "../protocol.ts";
 
-type ScenarioFault = Fault<string>;
+type Statement = ScenarioFault<string>;
 
 /** A block of one kind of message leaves the link intact, and the page shows those messages getting lost instead. */
-function isMarked(fault: ScenarioFault): boolean {
+function isMarked(fault: Statement): boolean {
   if (fault.type === "block") return fault.filter.kind === null;
   if (fault.type === "disk") return fault.how.type !== "well";
   return isOfNetwork(fault) || isFreeze(fault);
 }
 
-const isFreeze = ({ type }: ScenarioFault): boolean => type === "pause" || type === "suspend";
+const isFreeze = ({ type }: Statement): boolean => type === "pause" || type === "suspend";
 
 /** The statements after which a frozen process is frozen no more. */
-const THAWS: readonly ScenarioFault["type"][] = ["resume", "crash", "powerLoss", "wipe"];
+const THAWS: readonly Statement["type"][] = ["resume", "crash", "powerLoss", "wipe"];
 
-function ends(statement: ScenarioFault, fault: ScenarioFault): boolean {
+function ends(statement: Statement, fault: Statement): boolean {
   if (statement.type === "heal") return isOfNetwork(fault);
   if (!nodesOf(fault).some((node) => nodesOf(statement).includes(node))) return false;
   if (statement.type === "disk") return statement.how.type === "well" && fault.type === "disk";
@@ -36,7 +36,7 @@ function around(mark: FaultMark, cover: FaultMark): FaultMark[] {
 }
 
 export class FaultLog {
-  readonly #faults: { readonly fault: ScenarioFault; mark: FaultMark }[] = [];
+  readonly #faults: { readonly fault: Statement; mark: FaultMark }[] = [];
 
   /** A fault is not marked while a later one hides it, so it may have several marks. */
   get marks(): FaultMark[] {
@@ -49,7 +49,7 @@ export class FaultLog {
     return marks.map((mark, id) => ({ ...mark, id }));
   }
 
-  add(statement: ScenarioFault, atMs: number, forMs: number | null): void {
+  add(statement: Statement, atMs: number, forMs: number | null): void {
     this.#end((fault) => ends(statement, fault), atMs);
     if (!isMarked(statement)) return;
     const lastsMs = forMs ?? ("forMs" in statement ? statement.forMs : null);
@@ -64,7 +64,7 @@ export class FaultLog {
     this.#end((fault) => isFreeze(fault) && nodesOf(fault).includes(node), atMs);
   }
 
-  #end(which: (fault: ScenarioFault) => boolean, atMs: number): void {
+  #end(which: (fault: Statement) => boolean, atMs: number): void {
     for (const known of this.#faults)
       if ((known.mark.untilMs ?? Number.POSITIVE_INFINITY) > atMs && which(known.fault))
         known.mark = { ...known.mark, untilMs: atMs };

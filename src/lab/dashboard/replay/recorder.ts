@@ -11,7 +11,7 @@ import type { Message } from "../../../lib/raft/core/message.ts";
 import type { ServerState } from "../../../lib/raft/core/state.ts";
 import type { LogPosition } from "../../../lib/raft/core/types.ts";
 import type { EntryView, NodeView, StepTracer, TraceRecord } from "../../../lib/raft/ports/trace.ts";
-import type { Fault } from "../../faults/fault.ts";
+import type { ScenarioFault } from "../../faults/fault.ts";
 import type { ScenarioAnswer, ScenarioRequest } from "../../scenario/backend.ts";
 import type { ObservedNode } from "../../simulator/environment/instance.ts";
 import type { ScenarioObserver } from "../../simulator/scenario/observer.ts";
@@ -92,7 +92,7 @@ export class ReplayRecorder implements ScenarioObserver {
     this.states.nodeEnded(name, atMs);
   }
 
-  fault(fault: Fault<string>, forMs: number | null): void {
+  fault(fault: ScenarioFault<string>, forMs: number | null): void {
     if (this.isFull) return;
     this.faults.add(fault, this.tick(), forMs);
     if (fault.type === "wipe") for (const node of fault.nodes) this.#wiped(node);

@@ -1,6 +1,12 @@
 /** Parses fault statements, and the statements that undo them: `heal`, `release`, `resume`, `disk n2 well`. */
 
-import { type DiskFault, type Fault, type LinkCondition, NODE_FAULTS, reorderingOf } from "../../faults/fault.ts";
+import {
+  type DiskFault,
+  type LinkCondition,
+  NODE_FAULTS,
+  reorderingOf,
+  type ScenarioFault,
+} from "../../faults/fault.ts";
 import { isDoneOnce, isSimulatedOnly } from "../../faults/kinds-of-fault.ts";
 import type { TokenCursor } from "./cursor.ts";
 import {
@@ -19,20 +25,20 @@ import {
 } from "./keywords.ts";
 import type { NodeName } from "./syntax.ts";
 
-type Rule = (cursor: TokenCursor, names: Names) => Fault<NodeName>;
+type Rule = (cursor: TokenCursor, names: Names) => ScenarioFault<NodeName>;
 
 const MESSAGES = ["block", "hold"] as const;
 const HELD = ["deliver", "drop", "duplicate"] as const;
 const FOR_A_WHILE = ["pause", "suspend", "clog", "disconnect"] as const;
 
 /** Parses `partition n1 n2 | n3 n4 | n5` or `partition eu | us`. A single side is separated from all others. */
-function partition(cursor: TokenCursor, names: Names): Fault<NodeName> {
+function partition(cursor: TokenCursor, names: Names): ScenarioFault<NodeName> {
   const sides = [needPlaces(cursor, names)];
   while (cursor.take("|")) sides.push(needPlaces(cursor, names));
   return { type: "partition", sides };
 }
 
-function link(cursor: TokenCursor, names: Names): Fault<NodeName> {
+function link(cursor: TokenCursor, names: Names): ScenarioFault<NodeName> {
   const links = needLinks(cursor, names);
   const type = cursor.needOneOf(["drop", "duplicate", "delay", "reorder", "corrupt"] as const);
   return { type: "link", links, weather: needLinkCondition(cursor, type) };
@@ -46,7 +52,7 @@ function needLinkCondition(cursor: TokenCursor, type: LinkCondition["type"]): Li
 }
 
 /** `clock n2 drift +1%`, `clock n3 jump 5m` */
-function clock(cursor: TokenCursor, names: Names): Fault<NodeName> {
+function clock(cursor: TokenCursor, names: Names): ScenarioFault<NodeName> {
   const node = needNode(cursor, names);
   if (cursor.take("drift"))
     return { type: "drift", node, rate: 1 + cursor.within("clockDrift", cursor.needType("drift", "percent")) };
@@ -54,7 +60,7 @@ function clock(cursor: TokenCursor, names: Names): Fault<NodeName> {
   return { type: "jump", node, ms: cursor.within("clockJump", cursor.needType("time", "time")) };
 }
 
-function disk(cursor: TokenCursor, names: Names): Fault<NodeName> {
+function disk(cursor: TokenCursor, names: Names): ScenarioFault<NodeName> {
   const nodes = needNodes(cursor, names);
   return { type: "disk", nodes, how: needDiskFault(cursor) };
 }
@@ -65,18 +71,18 @@ function needDiskFault(cursor: TokenCursor): DiskFault {
   return { type: cursor.needOneOf(["stuck", "full", "well"] as const) };
 }
 
-function corrupt(cursor: TokenCursor, names: Names): Fault<NodeName> {
+function corrupt(cursor: TokenCursor, names: Names): ScenarioFault<NodeName> {
   const nodes = needNodes(cursor, names);
   return { type: "corrupt", nodes, file: cursor.needOneOf(["log", "snapshot"] as const) };
 }
 
-function powerLoss(cursor: TokenCursor, names: Names): Fault<NodeName> {
+function powerLoss(cursor: TokenCursor, names: Names): ScenarioFault<NodeName> {
   cursor.need("loss");
   return { type: "powerLoss", nodes: needNodes(cursor, names) };
 }
 
 /** `copy n2 as twin` */
-function copy(cursor: TokenCursor, names: Names): Fault<NodeName> {
+function copy(cursor: TokenCursor, names: Names): ScenarioFault<NodeName> {
   const node = needNode(cursor, names);
   cursor.need("as");
   return { type: "copy", node, as: needProcessName(cursor, names) };
@@ -90,7 +96,7 @@ function needProcessName(cursor: TokenCursor, names: Names): string {
 }
 
 /** `broker restart`, `broker restart for 2s`, `broker stop`, `broker pause for 2s` */
-function broker(cursor: TokenCursor): Fault<NodeName> {
+function broker(cursor: TokenCursor): ScenarioFault<NodeName> {
   const what = cursor.needOneOf(["restart", "stop", "pause"] as const);
   if (what === "stop") return { type: "brokerStop", forMs: takeLifetime(cursor) };
   if (what === "pause") return { type: "brokerPause", forMs: takeLifetime(cursor) };
@@ -98,7 +104,7 @@ function broker(cursor: TokenCursor): Fault<NodeName> {
 }
 
 /** `slow n2 20ms every 100ms for 3s` */
-function slow(cursor: TokenCursor, names: Names): Fault<NodeName> {
+function slow(cursor: TokenCursor, names: Names): ScenarioFault<NodeName> {
   const nodes = needNodes(cursor, names);
   const busyMs = needTime(cursor);
   cursor.need("every");
@@ -106,7 +112,7 @@ function slow(cursor: TokenCursor, names: Names): Fault<NodeName> {
 }
 
 /** `rival cluster r1 r2 r3` */
-function rival(cursor: TokenCursor, names: Names): Fault<NodeName> {
+function rival(cursor: TokenCursor, names: Names): ScenarioFault<NodeName> {
   cursor.need("cluster");
   const as = [needProcessName(cursor, names)];
   while (cursor.next.type === "word") as.push(needProcessName(cursor, names));
@@ -114,7 +120,7 @@ function rival(cursor: TokenCursor, names: Names): Fault<NodeName> {
 }
 
 /** `clients 5`, `clients stop` */
-function clients(cursor: TokenCursor): Fault<NodeName> {
+function clients(cursor: TokenCursor): ScenarioFault<NodeName> {
   return { type: "clients", count: cursor.take("stop") ? 0 : needNumber(cursor, "clientCount") };
 }
 
@@ -168,7 +174,7 @@ const FAULTS: Readonly<Record<string, Rule>> = {
 export const FAULT_KEYWORDS = Object.keys(FAULTS);
 
 /** Returns null if the next token does not begin a fault. */
-export function takeFault(cursor: TokenCursor, names: Names): Fault<NodeName> | null {
+export function takeFault(cursor: TokenCursor, names: Names): ScenarioFault<NodeName> | null {
   const keyword = cursor.takeOneOf(FAULT_KEYWORDS);
   return keyword === null ? null : (FAULTS[keyword]?.(cursor, names) ?? null);
 }
@@ -177,7 +183,10 @@ export function takeFault(cursor: TokenCursor, names: Names): Fault<NodeName> | 
  * Parses what may follow a fault: a duration (`5s`, `for 5s`) if the fault has none of its own,
  * and then `force` or `!`.
  */
-export function takeFaultEnding(cursor: TokenCursor, fault: Fault<NodeName>): { forMs: number | null; force: boolean } {
+export function takeFaultEnding(
+  cursor: TokenCursor,
+  fault: ScenarioFault<NodeName>,
+): { forMs: number | null; force: boolean } {
   const lasts = !isDoneOnce(fault) && !isSimulatedOnly(fault) && fault.type !== "clients";
   const forMs = lasts && !("forMs" in fault) ? takeLifetime(cursor) : null;
   return { forMs, force: cursor.take("force") || cursor.take("!") };

@@ -4,7 +4,7 @@
  * The types are independent of any backend. A statement that only the simulator can play is marked by `only`, so that a
  * live backend can refuse the scenario before it starts.
  */
-import type { Fault, Filter } from "../../faults/fault.ts";
+import type { Filter, ScenarioFault } from "../../faults/fault.ts";
 import type { SiteLayout } from "../../faults/sites.ts";
 import type { ClientCondition, ClientFaultStep, ClientOperation, ClientStart } from "./client-syntax.ts";
 
@@ -84,8 +84,8 @@ export type Action =
   | ClientStart
   | ClientFaultStep
   /** A fault that has no duration of its own, and is undone after `forMs`. */
-  | { readonly type: "timed"; readonly fault: Fault<NodeName>; readonly forMs: number }
-  | Fault<NodeName>;
+  | { readonly type: "timed"; readonly fault: ScenarioFault<NodeName>; readonly forMs: number }
+  | ScenarioFault<NodeName>;
 
 /** A request to the cluster, with the expected kind of answer. */
 export interface Operate {

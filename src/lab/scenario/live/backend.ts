@@ -16,7 +16,7 @@ import { type Cluster, startChecked } from "../../cluster/cluster.ts";
 import { firstIds } from "../../cluster/cluster-nodes.ts";
 import type { ClusterEvent } from "../../cluster/events.ts";
 import { type CheckedOptions, checkOptions } from "../../cluster/options.ts";
-import type { Fault } from "../../faults/fault.ts";
+import type { ScenarioFault } from "../../faults/fault.ts";
 import { Rng } from "../../rng.ts";
 import type { ClientHost } from "../../workload/clients/process.ts";
 import {
@@ -155,7 +155,7 @@ class LiveBackend implements Backend {
     return answer;
   }
 
-  async fault(fault: Fault<string>, forMs?: number): Promise<void> {
+  async fault(fault: ScenarioFault<string>, forMs?: number): Promise<void> {
     const { nats, broker } = this.#options;
     if (fault.type === "partition" && fault.holds && (nats !== null || broker !== "embedded"))
       throw new UnsupportedAction("a partition that names a client needs the embedded broker");

@@ -8,7 +8,8 @@ import { within } from "../../../lib/platform/deadline.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { Formation } from "../../../lib/raft/ports/storage.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
-import type { Fault } from "../../faults/fault.ts";
+import type { Fault, ScenarioFault } from "../../faults/fault.ts";
+import { isLiveFault } from "../../faults/kinds-of-fault.ts";
 import { INTERRUPTION_MS, UnsupportedAction } from "../backend.ts";
 import type { LiveClients } from "./clients.ts";
 import type { LiveView } from "./view.ts";
@@ -32,9 +33,11 @@ export class LiveFaults {
   }
 
   /** Resolves once the fault is in force. @throws UnsupportedAction */
-  async perform(fault: Fault<string>, forMs = lifetimeMs(fault)): Promise<void> {
+  async perform(fault: ScenarioFault<string>, forMs = lifetimeMs(fault)): Promise<void> {
     const { clients } = this.#deps;
     if (fault.type === "clients") return clients.load(fault.count);
+    if (fault.type === "powerLoss") return this.perform({ type: "crash", nodes: fault.nodes }, forMs);
+    if (!isLiveFault(fault)) throw new UnsupportedAction(`${fault.type} needs the simulator`);
     if (fault.type === "restart") return this.#restart(fault.nodes);
     if (fault.type === "wipe" && forMs === null) for (const id of fault.nodes) this.#wiped.add(id);
     const injected = this.#inject(fault, forMs);
@@ -78,7 +81,7 @@ export class LiveFaults {
  * Returns the fault's own duration. Without one, a clog or a disconnect gets a default, and other faults last until
  * they are undone.
  */
-function lifetimeMs(fault: Fault<string>): number | null {
+function lifetimeMs(fault: ScenarioFault<string>): number | null {
   const forMs = "forMs" in fault ? fault.forMs : null;
   return forMs ?? (fault.type === "clog" || fault.type === "disconnect" ? INTERRUPTION_MS : null);
 }

@@ -3,7 +3,7 @@
  * runs of a scenario with the same seed have the same trace.
  */
 
-import type { Fault } from "../../faults/fault.ts";
+import type { ScenarioFault } from "../../faults/fault.ts";
 import { amongNodes } from "../../faults/sites.ts";
 import type { Backend, ClusterView, Finding, ScenarioAnswer, ScenarioRequest } from "../../scenario/backend.ts";
 import type { Scenario } from "../../scenario/language/syntax.ts";
@@ -107,7 +107,7 @@ class SimulatedBackend implements Backend {
     return answer;
   }
 
-  async fault(fault: Fault<string>, forMs?: number): Promise<void> {
+  async fault(fault: ScenarioFault<string>, forMs?: number): Promise<void> {
     const { nodes, broker } = this.#environment;
     const nodeSites = new Map(nodes.map(({ name }) => [name, broker.sites.of(name)]));
     this.#observer?.fault(amongNodes(fault, nodeSites), forMs ?? null);

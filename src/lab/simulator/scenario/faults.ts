@@ -1,7 +1,7 @@
 /** Injects a scenario's faults into the simulator. Each fault takes full effect at the instant of its line. */
 
 import { bitFlipIn, fileToCorrupt } from "../../faults/bit-flip.ts";
-import type { Fault } from "../../faults/fault.ts";
+import type { ScenarioFault } from "../../faults/fault.ts";
 import { mayTakeDown, nodesOf, preventsStart, split, type TypeIn, takesDown } from "../../faults/kinds-of-fault.ts";
 import { INTERRUPTION_MS, UnsupportedAction } from "../../scenario/backend.ts";
 import type { SimulatedNode } from "../environment/node.ts";
@@ -32,7 +32,7 @@ export class ScenarioFaults {
   }
 
   /** With `forMs`, the fault is undone after that time. */
-  async perform(fault: Fault<string>, forMs?: number): Promise<void> {
+  async perform(fault: ScenarioFault<string>, forMs?: number): Promise<void> {
     const { trace, broker } = this.#environment;
     trace.write(`scenario: ${JSON.stringify(fault)}`);
     switch (fault.type) {
@@ -100,7 +100,7 @@ export class ScenarioFaults {
     return fault satisfies never;
   }
 
-  #begin(fault: Fault<string>, forMs: number | undefined): void {
+  #begin(fault: ScenarioFault<string>, forMs: number | undefined): void {
     for (const part of split(fault))
       this.#each(nodesOf(part), (node) => {
         this.#faultsOf(node).begin(part);
@@ -118,9 +118,9 @@ export class ScenarioFaults {
   }
 
   /** Ends the matching faults of a node, and brings the node back if they have taken it down or prevented its start. */
-  #end(node: SimulatedNode, which: (fault: Fault<string>) => boolean): void {
+  #end(node: SimulatedNode, which: (fault: ScenarioFault<string>) => boolean): void {
     const faults = this.#faultsOf(node);
-    const hasKeptDown = (fault: Fault<string>): boolean =>
+    const hasKeptDown = (fault: ScenarioFault<string>): boolean =>
       mayTakeDown(fault) || (faults.hasFailedToStart && preventsStart(fault, node.name));
     if (faults.end(which).some(hasKeptDown)) this.#bringBack(node);
   }
@@ -175,7 +175,9 @@ export class ScenarioFaults {
     if (type === "refused") this.#environment.loop.after(REPLACE_AGAIN_MS, () => void this.#replace(node));
   }
 
-  #intercept(fault: Extract<Fault<string>, { type: "hold" | "release" | "deliver" | "drop" | "duplicate" }>): void {
+  #intercept(
+    fault: Extract<ScenarioFault<string>, { type: "hold" | "release" | "deliver" | "drop" | "duplicate" }>,
+  ): void {
     const { interceptor } = this.#environment;
     if (fault.type === "release") return interceptor.release();
     if (fault.type === "hold") return interceptor.hold(fault.filter);

@@ -1,6 +1,6 @@
 /** Applies a scenario's network faults to the simulated network. Each has the size that it has on a live cluster. */
 
-import type { Fault } from "../../faults/fault.ts";
+import type { ScenarioFault } from "../../faults/fault.ts";
 import { linkFaults } from "../../faults/links.ts";
 import type { LinkEffect } from "../../faults/node-faults.ts";
 import { UnsupportedAction } from "../../scenario/backend.ts";
@@ -14,7 +14,7 @@ type EndFault = () => void;
  * A fault hits each pair of nodes once, however many of its links match the pair. The clients' links are affected only
  * by a partition that names a site or a client.
  */
-export function beginNetworkFault(environment: ScenarioEnvironment, fault: Fault<string>): EndFault {
+export function beginNetworkFault(environment: ScenarioEnvironment, fault: ScenarioFault<string>): EndFault {
   const { interceptor, nodes } = environment;
   if (fault.type === "block") {
     interceptor.block(fault.filter);

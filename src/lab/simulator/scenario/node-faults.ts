@@ -3,7 +3,7 @@
  * They combine as on a live cluster (`faults/node-plan.ts`), and those of the disk and the clock outlast a restart.
  */
 import { syncError, writeError } from "../../faults/disk-errors.ts";
-import type { Fault } from "../../faults/fault.ts";
+import type { ScenarioFault } from "../../faults/fault.ts";
 import { takesDown } from "../../faults/kinds-of-fault.ts";
 import { type DiskCondition, syncDelayMs } from "../../faults/node-faults.ts";
 import { NO_FAULTS, planFor } from "../../faults/node-plan.ts";
@@ -11,14 +11,14 @@ import { SlowLine } from "../../faults/slow-line.ts";
 import type { FaultTimers } from "../../faults/timers.ts";
 import type { SimulatedNode } from "../environment/node.ts";
 
-const halts = ({ type }: Fault<string>): boolean => type === "pause" || type === "suspend";
+const halts = ({ type }: ScenarioFault<string>): boolean => type === "pause" || type === "suspend";
 
 export class SimulatedNodeFaults {
   /** Whether the node's disk has been wiped since the node last ran. */
   hasLostDisk = false;
   readonly #node: SimulatedNode;
   readonly #syncs: SlowLine;
-  #active: readonly Fault<string>[] = [];
+  #active: readonly ScenarioFault<string>[] = [];
   /** The plan that the node's current instance follows. */
   #applied = NO_FAULTS;
   /** Whether the disk has refused an operation while the latest instance was starting. */
@@ -46,14 +46,14 @@ export class SimulatedNodeFaults {
   }
 
   /** `fault` must name only this node. The caller takes the node down, if the fault says so. */
-  begin(fault: Fault<string>): void {
+  begin(fault: ScenarioFault<string>): void {
     this.#active = [...this.#active, fault];
     this.hasLostDisk ||= fault.type === "wipe";
     this.#apply();
   }
 
   /** Ends the matching faults, and returns them. */
-  end(which: (fault: Fault<string>) => boolean): readonly Fault<string>[] {
+  end(which: (fault: ScenarioFault<string>) => boolean): readonly ScenarioFault<string>[] {
     const ended = this.#active.filter(which);
     this.#active = this.#active.filter((fault) => !which(fault));
     if (ended.some(halts) && !this.#has("suspend")) this.#node.resume();
@@ -65,7 +65,7 @@ export class SimulatedNodeFaults {
     this.end(halts);
   }
 
-  #has(type: Fault<string>["type"]): boolean {
+  #has(type: ScenarioFault<string>["type"]): boolean {
     return this.#active.some((fault) => fault.type === type);
   }
 
