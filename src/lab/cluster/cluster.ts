@@ -27,7 +27,7 @@ import type { Cause } from "../../lib/raft/core/effect.ts";
 import type { Index, NodeId } from "../../lib/raft/core/types.ts";
 import type { ActiveFault, InjectOptions } from "../faults/active-fault.ts";
 import type { Fault } from "../faults/fault.ts";
-import { type Places, withTheRest } from "../faults/sites.ts";
+import type { Places } from "../faults/sites.ts";
 import { faultText } from "../faults/write-fault.ts";
 import type { ClusterAccess } from "./access.ts";
 import { type BrokerHandle, openBroker, serversAt } from "./broker-handle.ts";
@@ -169,7 +169,7 @@ export class Cluster {
     return new ClusterSite(name, {
       nodeIds: () => this.nodeIds.filter((id) => sites.of(id) === name),
       access: () => this.#accessAt(name),
-      isolate: (options) => this.inject({ type: "partition", sides: withTheRest([[name]], this.places) }, options),
+      isolate: (options) => this.#faults.isolateSite(name, options),
     });
   }
 

@@ -1,4 +1,5 @@
 /** Closing a cluster ends pending starts and waits at once, and leaves nothing behind. */
+
 import { readdir } from "node:fs/promises";
 import { expect, onTestFinished, test } from "vitest";
 import { type Cluster, startCluster } from "../../../src/lab/cluster/cluster.ts";
@@ -6,6 +7,7 @@ import { openDataFolder } from "../../../src/lab/cluster/data-folder.ts";
 import type { ClusterEvent } from "../../../src/lab/cluster/events.ts";
 import { FaultInjector } from "../../../src/lab/cluster/faults/fault-injector.ts";
 import { LeaderWatch } from "../../../src/lab/cluster/leader-watch.ts";
+import { NO_PLACES } from "../../../src/lab/faults/sites.ts";
 import { ownTemporaryFolder, STEADY } from "../../support/live-cluster.ts";
 
 const followerOf = async (cluster: Cluster): Promise<string> => {
@@ -25,6 +27,7 @@ test("a pause that is still being injected when the cluster closes leaves no nod
   const node = { running: true, dismissals: 0, isDismissed: false, isFrozen: false };
   const nothing = async (): Promise<void> => undefined;
   const injector = new FaultInjector({
+    places: NO_PLACES,
     nodeIds: ["n1"],
     isSigned: false,
     hasBroker: false,

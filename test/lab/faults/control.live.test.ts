@@ -1,4 +1,5 @@
 /** Tests the fault injector: which faults it refuses, how long faults last, and its check that a quorum remains. */
+
 import { describe, expect, onTestFinished, test } from "vitest";
 import { DataFolder } from "../../../src/lab/cluster/data-folder.ts";
 import { FaultInjector } from "../../../src/lab/cluster/faults/fault-injector.ts";
@@ -10,6 +11,7 @@ import type { Fault } from "../../../src/lab/faults/fault.ts";
 import { MESSAGE_KINDS } from "../../../src/lab/faults/message-kinds.ts";
 import type { NodeFaults } from "../../../src/lab/faults/node-faults.ts";
 import { NO_FAULTS } from "../../../src/lab/faults/node-plan.ts";
+import { NO_PLACES } from "../../../src/lab/faults/sites.ts";
 import { faultText } from "../../../src/lab/faults/write-fault.ts";
 import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
@@ -117,6 +119,7 @@ test("lost disks are replaced one at a time, and a refused replacement is retrie
   let isChanging = false;
   let refusals = 3;
   const injector: FaultInjector = new FaultInjector({
+    places: NO_PLACES,
     nodeIds: [...nodes.keys()],
     isSigned: false,
     hasBroker: false,
@@ -180,6 +183,7 @@ test("heal tries once to replace a lost disk, and rejects if there is no leader"
     setFaults: nothing,
   };
   const injector = new FaultInjector({
+    places: NO_PLACES,
     nodeIds: ["n1"],
     isSigned: false,
     hasBroker: false,
@@ -228,7 +232,7 @@ test("a new node counts toward the quorum once it has caught up and votes", asyn
     const report = async () => ({ id, incarnation: `disk of ${id}`, ...log }) as unknown as NodeReport;
     return { ...does, running: true, dismissals: 0, isDismissed: false, report };
   };
-  const cluster = { nodeIds, leader: "n1", node, replace: nobody };
+  const cluster = { nodeIds, places: NO_PLACES, leader: "n1", node, replace: nobody };
   const broker = new Promise<never>(() => undefined);
   const clients = { pause: nobody, setFaults: async () => undefined };
   const injector = new FaultInjector(

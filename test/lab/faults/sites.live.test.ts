@@ -12,7 +12,7 @@ test("a client in an isolated site loses its lock before the next grant, and its
   const { cluster, leader } = await faultBench({ sites: SITES, rttMs: "20ms" });
   const [far, near] = Object.keys(SITES).filter((site) => !cluster.site(site).nodeIds.includes(leader));
   const web = await cluster.connect({ site: far, ttlMs: 2000, callTimeoutMs: 2000 });
-  const api = await cluster.connect({ site: near });
+  const api = await cluster.connect({ site: near, name: near });
   const lock = await web.locks.acquire("job");
   const beganMs = performance.now();
   await web.kv.put("early", "x");

@@ -28,6 +28,7 @@ import {
   split,
   takesDown,
 } from "../../faults/kinds-of-fault.ts";
+import { withTheRest } from "../../faults/sites.ts";
 import { allOrFirstError } from "../all.ts";
 import {
   checkedFaultOptions,
@@ -81,10 +82,23 @@ export class FaultInjector {
   }
 
   async inject(given: Fault<NodeId>, options: InjectOptions): Promise<void> {
-    const { forMs, force } = checkedFaultOptions(options);
-    const { nodeIds, isSigned, hasBroker } = this.#cluster;
-    checkFault(given, nodeIds, force);
+    const checked = checkedFaultOptions(options);
+    const { force } = checked;
+    checkFault(given, this.#cluster.nodeIds, force);
     const fault = given.type === "partition" ? checkedPartition(given, this.#partitionNames, force) : given;
+    await this.#injectChecked(fault, checked);
+  }
+
+  /** All names of this partition are sites, so a client may share one of them. */
+  async isolateSite(site: string, options: InjectOptions): Promise<void> {
+    this.#ending.signal.throwIfAborted();
+    const names = { ...this.#partitionNames, clients: [] };
+    const sides = withTheRest([[site]], names);
+    await this.#injectChecked(checkedPartition({ type: "partition", sides }, names, false), options);
+  }
+
+  async #injectChecked(fault: Fault<NodeId>, { forMs, force }: InjectOptions): Promise<void> {
+    const { isSigned, hasBroker } = this.#cluster;
     const lifetimeMs = forMs === undefined ? lifetimeOf(fault) : forMs;
     if (!hasBroker) refuseOthersBroker(fault);
     if (!force && !isSigned) refuseUnsignedCorruption(fault);
