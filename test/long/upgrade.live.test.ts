@@ -8,7 +8,7 @@ import { fileURLToPath } from "node:url";
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import type definition from "../released/ledger-machine.mjs";
 import { eventually } from "../support/eventually.ts";
-import { testFolder } from "../support/live-cluster.ts";
+import { STEADY, testFolder } from "../support/live-cluster.ts";
 import { distOf, libraryOf, releasedMissing, releasedSkipNote, type Version } from "./released.ts";
 import { CLUSTER, MixedCluster, RELEASED_CONFIGURATION } from "./upgrade-cluster.ts";
 import { expectRenewals, Holder, LONG_TTL_MS } from "./upgrade-holder.ts";
@@ -21,6 +21,9 @@ const IDS = ["n1", "n2", "n3"];
 const ROUNDS = 5;
 /** More keys than a single log entry removes when a prefix or a namespace is deleted. */
 const MANY_KEYS = 2_500;
+
+/** On a busy host, an upgraded node could otherwise win an election, and raise the level too early for the test. */
+const NEVER_CAMPAIGNS = { ...STEADY, electionTimeoutMinMs: 50_000, electionTimeoutMaxMs: 60_000 };
 
 type Steps = Record<string, () => Promise<unknown>>;
 
@@ -153,11 +156,15 @@ describe.skipIf(releasedMissing)(`an upgrade from the latest release${releasedSk
       for (const user of users) expect(await user.backUp()).toMatchObject({ namespaces: 1, featureLevel });
       await load.paused(() => expectSameState(cluster));
     };
-    const upgradeFollower = () => cluster.makeLeader("n3").then(() => cluster.restartAs("n1", "current"));
     const fromLevel3: Steps = {
-      "a follower is upgraded": upgradeFollower,
+      "a follower is upgraded": async () => {
+        await cluster.makeLeader("n3");
+        await cluster.node("n1").stop();
+        await cluster.start("n1", "current", { timing: NEVER_CAMPAIGNS });
+      },
       "an old node leads it at level 3": () => leadMixed("n3", 3),
       "the upgraded node leads, and raises the level while an old one is down": async () => {
+        await cluster.restartAs("n1", "current");
         await cluster.node("n2").stop();
         await cluster.makeLeader("n1");
         await cluster.atNewestLevel(["n1", "n3"]);
@@ -167,7 +174,7 @@ describe.skipIf(releasedMissing)(`an upgrade from the latest release${releasedSk
       },
     };
     const fromLevel4: Steps = {
-      "a follower is upgraded": upgradeFollower,
+      "a follower is upgraded": () => cluster.makeLeader("n3").then(() => cluster.restartAs("n1", "current")),
       "the upgraded node leads two old ones": () => leadMixed("n1", 4),
       "it is rolled back while the others are still old": () => cluster.restartAs("n1", "released"),
       "it is upgraded again": () => cluster.restartAs("n1", "current"),
