@@ -34,7 +34,7 @@ function bench(line: string, afterTurn = (): void => undefined, options = {}) {
   const run = async (run: BenchRun): Promise<void> => {
     const { nodes, trials, setting } = run.options;
     const ledMs = (setting?.cluster.timing.electionTimeoutMinMs ?? 500) + nodes[0];
-    const moments = { noticedMs: 0, ledMs, leasedMs: ledMs, wroteMs: null, lostTerms: Number(turns.length === 0) };
+    const moments = { noticedMs: 0, ledMs, leasedMs: ledMs, writes: null, lostTerms: Number(turns.length === 0) };
     for (let trial = 1; trial <= trials; trial += 1) {
       recordFailover(run, benchText("failover.pause"), moments);
       run.progress(trial, trials);
