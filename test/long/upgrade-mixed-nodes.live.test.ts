@@ -38,17 +38,6 @@ async function startMixed(leader: Version, others: Version, size: 3 | 5) {
 describe.skipIf(releasedMissing)(`beside the latest release${releasedSkipNote}`, { timeout: 120_000 }, () => {
   beforeAll(() => distOf("released"));
 
-  test("concurrent writes count once each and in order, while leadership moves between the versions", async () => {
-    const { cluster, kv } = await startMixed("released", "current", 3);
-    let total = 0;
-    for (const next of ["n2", "n1", "n1"]) {
-      const counts = Array.from({ length: 500 }, () => kv.increment("count"));
-      await counts[100];
-      await cluster.makeLeader(next);
-      expect(await Promise.all(counts)).toEqual(counts.map(() => ++total));
-    }
-  });
-
   describe.each([
     ["current", "released"],
     ["released", "current"],

@@ -62,10 +62,6 @@ export class KvHistory {
     return this.#open.size;
   }
 
-  get hasRollbacks(): boolean {
-    return this.#rollbacks.length > 0;
-  }
-
   /**
    * Records that what the store did in this time was undone. An operation that overlaps the
    * time has an unknown outcome.

@@ -1,13 +1,13 @@
 /**
  * A client's side of batches: several client requests in one NATS message, and their answers (`ClientRequest.batch` and
- * `ClientResponse.answers` in raft.proto). A *group* is one request that holds several commands (`SubmitGroup`).
+ * `ClientResponse.answers` in raft.proto).
  *
  * The requests and answers stay encoded here. `client-codec.ts` decodes each one separately, so that a bad one does not
  * affect the others. Decoding returns views of the input.
  */
 import { boundsProblem } from "./bounds.ts";
 import { requestEncoder, responseDecoder } from "./client-schema.ts";
-import { bytesFrom, tryDecode, writerFor } from "./protobuf.ts";
+import { bytesFrom, tryDecode } from "./protobuf.ts";
 import { BATCH_REQUESTS_MAX, CLIENT_ANSWERS } from "./shapes.ts";
 
 export { BATCH_REQUESTS_MAX };
@@ -24,26 +24,6 @@ export function encodeBatch(requests: readonly Uint8Array[]): Uint8Array {
   if (requests.length < 1 || requests.length > BATCH_REQUESTS_MAX)
     throw new RangeError(`${requests.length} requests: allowed are 1 to ${BATCH_REQUESTS_MAX}`);
   return requestEncoder.encode({ batch: { requests: [...requests] } }).finish(true);
-}
-
-/** An upper bound for the tag and the length that a group adds to a command or a result. */
-export const GROUP_ITEM_OVERHEAD_BYTES = 4;
-
-/** An upper bound for the rest of a group. */
-export const GROUP_OVERHEAD_BYTES = 48;
-
-export interface CommandGroup {
-  readonly clientId: number;
-  /** The sequence of the first command. */
-  readonly sequence: number;
-  readonly floor: number;
-  readonly extended: boolean;
-  readonly commands: Uint8Array[];
-}
-
-export function encodeGroup(submitGroup: CommandGroup): Uint8Array {
-  const bytes = submitGroup.commands.reduce((sum, { length }) => sum + length + GROUP_ITEM_OVERHEAD_BYTES, 0);
-  return requestEncoder.encode({ submitGroup }, writerFor(bytes + GROUP_OVERHEAD_BYTES)).finish(true);
 }
 
 /** Returns the answers to a batch, or null if `bytes` are not a valid list of answers. */

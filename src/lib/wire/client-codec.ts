@@ -22,20 +22,8 @@ import { bytesFrom, copyOf, tryDecode } from "./protobuf.ts";
 import type { WireResponse } from "./schema.ts";
 import { CLIENT_RESPONSE } from "./shapes.ts";
 
-/** The commands of a group that a response concerns. */
-export interface InGroup {
-  readonly position: number;
-  /** The results of the commands after that one, whose entries follow its entry. */
-  readonly nextResults: Uint8Array[];
-}
-
 export type DecodedResponse =
-  | {
-      readonly ok: true;
-      readonly response: ClientResponse;
-      readonly electionTimeoutMaxMs?: number;
-      readonly inGroup?: InGroup;
-    }
+  | { readonly ok: true; readonly response: ClientResponse; readonly electionTimeoutMaxMs?: number }
   | { readonly ok: false; readonly problem: DecodeProblem };
 
 export interface CallerCodec {
@@ -135,12 +123,7 @@ function decodeResponse(bytes: Uint8Array, responseBytesMax: number): DecodedRes
   const response = wire === null ? "malformed" : responseFrom(wire);
   if (typeof response === "string") return refused(response);
   const electionTimeoutMaxMs = wire?.done?.electionTimeoutMaxMs;
-  const decoded: DecodedResponse = electionTimeoutMaxMs
-    ? { ok: true, response, electionTimeoutMaxMs }
-    : { ok: true, response };
-  if (!wire?.inGroup) return decoded;
-  const { position, nextResults } = wire.inGroup;
-  return { ...decoded, inGroup: { position: position ?? 0, nextResults: nextResults?.map(copyOf) ?? [] } };
+  return electionTimeoutMaxMs ? { ok: true, response, electionTimeoutMaxMs } : { ok: true, response };
 }
 
 function doneFrom(done: WireResponse["done"]): ClientResponse | DecodeProblem {

@@ -16,13 +16,12 @@ import {
 } from "../raft/ports/client-listener.ts";
 import { isLifetimeRule } from "../raft/ports/lifetime-rule.ts";
 import { boundsProblem } from "./bounds.ts";
-import { type BatchAnswer, GROUP_ITEM_OVERHEAD_BYTES } from "./client-batches.ts";
+import type { BatchAnswer } from "./client-batches.ts";
 import {
   type CallerCodec,
   CLIENT_ERROR_CODES,
   COMMAND_BYTES_MAX,
   createCallerCodec,
-  type InGroup,
   RESPONSE_BYTES_MAX,
 } from "./client-codec.ts";
 import type { Responder } from "./cluster-ids.ts";
@@ -50,14 +49,13 @@ export interface ClientCodecOptions {
 }
 
 export type DecodedRequest =
-  /** For a group, `group` holds all its commands, and `request` is the first of them. */
-  | { readonly ok: true; readonly request: ClientRequest; readonly group?: readonly ClientRequest[] }
+  | { readonly ok: true; readonly request: ClientRequest }
   | { readonly ok: false; readonly problem: DecodeProblem };
 
 export interface ClientCodec extends CallerCodec {
   decodeRequest(bytes: Uint8Array): DecodedRequest;
   /** @throws RangeError if a number is not a count, or if the response is too large. */
-  encodeResponse(response: ClientResponse, inGroup?: InGroup): Uint8Array;
+  encodeResponse(response: ClientResponse): Uint8Array;
 }
 
 /**
@@ -79,10 +77,8 @@ export function createClientCodec(options: ClientCodecOptions = {}): ClientCodec
   return {
     ...createCallerCodec(commandBytesMax, responseBytesMax),
     decodeRequest: (bytes) => decodeRequest(bytes, commandBytesMax),
-    encodeResponse(response, inGroup) {
-      const wire = response.type === "ok" ? wireDone(response, timeoutMs) : wireFailure(response);
-      return encodeResponse(inGroup === undefined ? wire : { ...wire, inGroup }, responseBytesMax);
-    },
+    encodeResponse: (response) =>
+      encodeResponse(response.type === "ok" ? wireDone(response, timeoutMs) : wireFailure(response), responseBytesMax),
   };
 }
 
@@ -97,31 +93,16 @@ function contentOf(request: ClientRequest): Uint8Array {
 
 function decodeRequest(bytes: Uint8Array, commandBytesMax: number): DecodedRequest {
   if (bytes.length > commandBytesMax + REQUEST_OVERHEAD_BYTES) return refused("tooLarge");
-  const problem = boundsProblem(bytes, CLIENT_REQUEST);
-  if (problem !== null) return refused(problem);
-  const wire = tryDecode(RequestSchema, bytes);
-  if (wire === null) return refused("malformed");
-  if (wire.body === "submitGroup") return groupFrom(wire.submitGroup, commandBytesMax);
-  const request = requestFrom(wire);
+  const request = parseRequest(bytes);
   if (typeof request === "string") return refused(request);
   return contentOf(request).length > commandBytesMax ? refused("tooLarge") : { ok: true, request };
 }
 
-function groupFrom(wire: WireRequest["submitGroup"], commandBytesMax: number): DecodedRequest {
-  const clientId = wire?.clientId ?? 0;
-  const first = wire?.sequence ?? 0;
-  const floor = wire?.floor ?? 0;
-  const commands = wire?.commands ?? [];
-  const last = first + commands.length - 1;
-  if (!isCount(clientId) || clientId === 0 || !isCount(first + commands.length)) return refused("outOfRange");
-  if (floor === 0 || floor > first || last - floor >= WINDOW_MAX) return refused("outOfRange");
-  if (commands.some(({ length }) => length > commandBytesMax)) return refused("tooLarge");
-  const pipelining = { floor, target: wire?.extended ? "extended" : "store" } as const;
-  const group = commands.map(
-    (command, at): ClientRequest => ({ type: "propose", clientId, sequence: first + at, command, pipelining }),
-  );
-  const [request] = group;
-  return request === undefined ? refused("outOfRange") : { ok: true, request, group };
+function parseRequest(bytes: Uint8Array): ClientRequest | DecodeProblem {
+  const problem = boundsProblem(bytes, CLIENT_REQUEST);
+  if (problem !== null) return problem;
+  const wire = tryDecode(RequestSchema, bytes);
+  return wire === null ? "malformed" : requestFrom(wire);
 }
 
 function requestFrom(wire: WireRequest): ClientRequest | DecodeProblem {
@@ -191,11 +172,7 @@ function storeReadFrom(wire: WireRequest["storeRead"]): ReadRequest | DecodeProb
 }
 
 function encodeResponse(response: WireResponse, responseBytesMax: number): Uint8Array {
-  const nextBytes = response.inGroup?.nextResults?.reduce(
-    (sum, { length }) => sum + length + GROUP_ITEM_OVERHEAD_BYTES,
-    0,
-  );
-  const writer = writerFor((response.done?.result?.length ?? 0) + (nextBytes ?? 0) + RESPONSE_OVERHEAD_BYTES);
+  const writer = writerFor((response.done?.result?.length ?? 0) + RESPONSE_OVERHEAD_BYTES);
   const bytes = ResponseSchema.encode(response, writer).finish(true);
   if (bytes.length > responseBytesMax) throw new RangeError(`${bytes.length} bytes: allowed are ${responseBytesMax}`);
   return bytes;

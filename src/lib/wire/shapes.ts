@@ -100,12 +100,7 @@ export const BODIES_MAX = 8;
 
 const BODY = repeated(shapeOf({}), BODIES, BODIES_MAX);
 
-/** The requests of a batch, or the commands or the results of a group. */
-const ITEMS: Bound = { kind: "bytesList", counter: ENTRIES, countMax: BATCH_REQUESTS_MAX };
-
-const GROUP = repeated(shapeOf({ 5: ITEMS }), BODIES, BODIES_MAX);
-
-const REQUEST_BODIES = { 1: BODY, 2: BODY, 3: BODY, 5: BODY, 6: BODY, 7: BODY, 11: GROUP };
+const REQUEST_BODIES = { 1: BODY, 2: BODY, 3: BODY, 5: BODY, 6: BODY, 7: BODY };
 
 export const CLIENT_REQUEST: Shape = shapeOf({ ...REQUEST_BODIES, 4: BODY, 12: NAME });
 
@@ -127,12 +122,15 @@ export const CLIENT_RESPONSE: Shape = shapeOf({
       6: text(TEXT_BYTES_MAX),
     }),
   ),
-  15: message(shapeOf({ 1: { kind: "short" }, 2: ITEMS })),
 });
 
 export const CLIENT_BATCH: Shape = shapeOf({
   ...REQUEST_BODIES,
-  4: repeated(shapeOf({ 1: ITEMS }), BODIES, BODIES_MAX),
+  4: repeated(
+    shapeOf({ 1: { kind: "bytesList", counter: ENTRIES, countMax: BATCH_REQUESTS_MAX } }),
+    BODIES,
+    BODIES_MAX,
+  ),
   12: NAME,
 });
 

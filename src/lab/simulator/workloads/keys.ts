@@ -1,6 +1,6 @@
 /**
- * Clients read and write a few keys, one call at a time. In some seeds another client writes in bursts. Their history
- * must be linearizable, and each outcome must be true.
+ * Clients read and write a few keys, one call at a time. Their history must be linearizable, and
+ * each outcome must be true.
  */
 
 import { byteStringOf } from "../../../lib/store/keys/bytes.ts";
@@ -8,15 +8,10 @@ import { encodeQuery } from "../../../lib/store/keys/format.ts";
 import { KvHistory } from "../../checkers/history.ts";
 import type { Rng } from "../../rng.ts";
 import { times } from "../../workload/greedy/load-client.ts";
-import type { FaultTable, FaultTools } from "../faults/tools.ts";
-import { BurstClient } from "./burst-client.ts";
 import { pickNode, SimulatedClient } from "./key-client.ts";
 import { Loops, type Workload } from "./workload.ts";
 
 const QUERY = encodeQuery({ type: "get", key: byteStringOf("k0") });
-
-/** The chance that a seed has bursts of puts among its faults. */
-const BURST_SHARE = 0.2;
 
 export class KeysWorkload extends Loops implements Workload {
   readonly #history = new KvHistory();
@@ -38,19 +33,6 @@ export class KeysWorkload extends Loops implements Workload {
     const read = async (): Promise<boolean> => pickNode(rng, nodes, 0.6).read("linearizable", QUERY, () => undefined);
     const pauseMs = paceMs * rng.scaled(0.05, 2.5);
     void this.repeat("a read", read, () => rng.scaled(pauseMs / 30, pauseMs));
-  }
-
-  faults(tools: FaultTools): FaultTable {
-    const { environment, setup } = this.deps;
-    const rng = this.deps.rng.fork("bursts");
-    if (!rng.chance(BURST_SHARE)) return {};
-    let client: BurstClient | undefined;
-    return {
-      burst: () => {
-        client ??= new BurstClient(environment, this.#history, rng, setup.callTimeoutMs);
-        return client.burst(tools);
-      },
-    };
   }
 
   /**

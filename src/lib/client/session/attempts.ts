@@ -86,13 +86,8 @@ export const attemptTimeoutMs = ({ count, deadlineMs }: Attempts, nowMs: number,
 /** Converts a reply to an outcome or a failure, and tells `Reachability` whether a leader has answered. */
 export function classify(deps: AttemptDeps, reply: RequestOutcome, attempt: SentAttempt): Outcome | Failure {
   const answer = answerIn(deps, reply);
-  return reply.kind === "closed" ? answer : reported(deps, answer, attempt);
-}
-
-/** Tells `Reachability` whether a leader has answered, and returns `answer`. */
-export function reported(deps: AttemptDeps, answer: Outcome | Failure, attempt: SentAttempt): Outcome | Failure {
   const reachability = deps.activity?.reachability;
-  if (reachability === undefined) return answer;
+  if (reachability === undefined || reply.kind === "closed") return answer;
   if ("result" in answer || answer.final) reachability.answered(attempt.needsMajority);
   else if (answer.code === "OVERLOADED" || answer === OUT_OF_ORDER) reachability.answered(false);
   else reachability.failed(attempt, answer, deps.transport.leaderAnnouncements);
@@ -178,7 +173,7 @@ const failing = (code: ErrorCode, reason: string, inDoubt: boolean, final = fals
 });
 
 export const NOT_SENT = failing("TIMED_OUT", "the time was up before it could be sent", false);
-export const GARBLED = failing("TIMED_OUT", "the answer was not understood", true);
+const GARBLED = failing("TIMED_OUT", "the answer was not understood", true);
 
 const NO_RESPONDERS = failing("NO_LEADER", "no leader is reachable through this NATS server", false);
 const unserved = (namespace: string): Failure =>
@@ -218,7 +213,7 @@ function unanswered(reply: Exclude<RequestOutcome, { kind: "reply" }>, namespace
  * Converts an error response. SESSION_EXPIRED means that this attempt was not executed. Its `mayHaveExecuted` flag
  * refers to earlier attempts, and is ignored because the client knows more about those than the cluster does.
  */
-export function refusal(response: Extract<ClientResponse, { type: "error" }>): Failure {
+function refusal(response: Extract<ClientResponse, { type: "error" }>): Failure {
   const { code, message, mayHaveExecuted } = response;
   switch (code) {
     case "SESSION_EXPIRED":

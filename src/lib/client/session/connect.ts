@@ -211,10 +211,6 @@ export function commandsOver({
       get orderedBytesMax() {
         return requester.orderedBytesMax;
       },
-      get groupBytesMax() {
-        return requester.groupBytesMax;
-      },
-      flush: () => requester.flush(),
     },
     codec: createCallerCodec(),
     clock,

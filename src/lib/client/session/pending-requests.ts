@@ -27,7 +27,6 @@ export interface PendingRequest {
   finalDeadlineMs: number;
   readonly postponedToMs: RequestOptions["postponedToMs"];
   readonly takePush: RequestOptions["takePush"];
-  readonly isGroup: boolean;
   /** How many more pings of the server may postpone the timeout. */
   pingsLeft: number;
   readonly settle: Settle;
@@ -59,10 +58,10 @@ export class PendingRequests {
 
   add(bytes: Uint8Array, timeoutMs: number, settle: Settle, options?: RequestOptions): PendingRequest {
     const deadlineMs = this.#clock.nowMs() + timeoutMs;
-    const { deadlineMs: finalDeadlineMs = deadlineMs, postponedToMs, takePush, isGroup = false } = options ?? {};
+    const { deadlineMs: finalDeadlineMs = deadlineMs, postponedToMs, takePush } = options ?? {};
     this.#count += 1;
     this.#wakeAt(deadlineMs);
-    return { bytes, deadlineMs, finalDeadlineMs, postponedToMs, takePush, isGroup, pingsLeft: 2, settle };
+    return { bytes, deadlineMs, finalDeadlineMs, postponedToMs, takePush, pingsLeft: 2, settle };
   }
 
   settle(request: PendingRequest, outcome: RequestOutcome): void {

@@ -31,7 +31,7 @@ export function readReply(deps: ReplyReaderDeps, { subject, bytes, isNoResponder
     if (filter.isFromOwnCluster(bytes, router.listener)) sent.settle(message, { kind: "reply", bytes });
     return;
   }
-  const answers = message.all.length === 1 && !message.all[0]?.isGroup ? null : answersFrom(bytes);
+  const answers = message.all.length === 1 ? null : answersFrom(bytes);
   if (answers === null && !isAnswer(bytes)) return;
   if (!admitReply(deps, message, bytes)) return;
   if (answers === null) return deliverToAll(deps, message, { kind: "reply", bytes });

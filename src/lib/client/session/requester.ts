@@ -39,8 +39,6 @@ const LEADER_PING_TIMEOUT_MS = 5000;
 /** The most bytes of commands in one message while the subject is shared. Each such message costs a round trip. */
 const ORDERED_BYTES_MAX = 512 * 1024;
 
-const GROUP_BYTES_MAX = 128 * 1024;
-
 const CLOSED: RequestOutcome = { kind: "closed", wasSent: false };
 
 type PinOptions = Pick<ClusterPinOptions, "clusterId" | "onMoved">;
@@ -144,11 +142,6 @@ export class Requester {
     return this.#route.carriesMany ? Math.min(ORDERED_BYTES_MAX, this.#bytesMax) : 0;
   }
 
-  /** Implements `ClientTransport.groupBytesMax`. A group may get several replies. */
-  get groupBytesMax(): number {
-    return this.#route.carriesMany && !this.#filter.isSubjectShared ? Math.min(GROUP_BYTES_MAX, this.#bytesMax) : 0;
-  }
-
   /** How many times a node has announced that it listens. */
   get leaderAnnouncements(): number {
     return this.#leaderAnnouncements;
@@ -180,11 +173,6 @@ export class Requester {
     const request = this.#pending.add(bytes, timeoutMs, settle, options);
     if (isAlone || options?.isUrgent) this.#router.send(subject, [request]);
     else this.#batches.add(subject, request);
-  }
-
-  /** Implements `ClientTransport.flush`. */
-  flush(): void {
-    this.#batches.flushAll();
   }
 
   /**

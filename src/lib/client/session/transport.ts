@@ -41,8 +41,6 @@ export interface RequestOptions {
    * valid only during the call.
    */
   readonly takePush?: ((bytes: Uint8Array) => boolean) | undefined;
-  /** The request is a group of commands, whose replies come as the answers to a batch do. */
-  readonly isGroup?: boolean;
 }
 
 /** Sends requests to the leader. If a method rejects, nothing was sent, and a retry would fail too. */
@@ -68,10 +66,6 @@ export interface ClientTransport {
    * message, as long as they have at most this many bytes together.
    */
   readonly orderedBytesMax?: number | undefined;
-  /** The most bytes in a group of commands. It is 0 or absent while the transport carries no groups. */
-  readonly groupBytesMax?: number;
-  /** Sends the requests that wait for the end of this event-loop turn. */
-  flush?(): void;
   /** The name of the cluster, for error messages. */
   readonly cluster?: string;
   /** The namespace whose subjects the transport uses. Absent for `default`. */

@@ -75,11 +75,11 @@ export class TurnBatches {
     const bytesLeft = Math.min((holdsReads ? undefined : orderedBytesMax()) ?? MESSAGE_BYTES_MAX, payloadBytesMax());
     const batch = { all: [], requestsLeft: holdsReads ? MESSAGE_READS_MAX : BATCH_REQUESTS_MAX, bytesLeft };
     this.#bySubject.set(subject, batch);
-    if (this.#bySubject.size === 1) clock.afterInput(() => this.flushAll());
+    if (this.#bySubject.size === 1) clock.afterInput(() => this.#flushAll());
     return batch;
   }
 
-  flushAll(): void {
+  #flushAll(): void {
     for (const subject of [...this.#bySubject.keys()]) this.#flush(subject);
   }
 

@@ -21,8 +21,8 @@
  *
  * The namespace of a request is the one in its subject, and its answer goes only to an inbox of that namespace.
  *
- * The requests of a batch and the commands of a group are served individually. The responses that are ready at the end
- * of a turn are sent together. Clients are served by fair queuing (`flow/`).
+ * The requests of a batch are served individually. The responses that are ready at the end of a turn are sent together.
+ * Clients are served by fair queuing (`flow/`).
  */
 
 import type { LinkFrame, LinkSubscription, NatsLink } from "../../nats/link.ts";
@@ -56,7 +56,6 @@ import {
 import type { Clock } from "../../raft/ports/clock.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { canonicalRequest } from "../../wire/canonical-request.ts";
-import { BATCH_REQUESTS_MAX } from "../../wire/client-batches.ts";
 import { COMMAND_BYTES_MAX, RESPONSE_BYTES_MAX } from "../../wire/client-codec.ts";
 import { CLUSTER_FIELD_BYTES_MAX } from "../../wire/cluster-ids.ts";
 import type { DecodeProblem } from "../../wire/codec-types.ts";
@@ -95,7 +94,7 @@ export interface NatsClientListenerOptions {
   readonly clock?: Clock;
 }
 
-/** Totals since the listener was created. Each command of a group that was decoded counts as a request. */
+/** Totals since the listener was created. */
 export interface ClientListenerCounters {
   requests: number;
   /** Requests that the listener itself refused: as invalid, as too large, or as meant for another cluster. */
@@ -113,26 +112,8 @@ interface Sender {
   readonly client: ClientAccount;
   /** The sender is in another NATS account. */
   readonly isImported: boolean;
-  /** A function if the message is one request, and no group. */
-  readonly answers: ResponseBatch | SendAnswers;
+  readonly answers: { add(position: number, response: Uint8Array): void };
 }
-
-/** The way back to the sender of one request, or of one command of a group. */
-interface Origin {
-  readonly sender: Sender;
-  /** The position of the request in its batch. */
-  readonly position: number;
-  /** The position of the command in its group, or null. */
-  readonly inGroup: number | null;
-}
-
-/**
- * Once a message has held this many requests and commands, the rest is refused without being decoded. A session has
- * fewer in flight, but a batch of groups could hold half a million.
- */
-const MESSAGE_REQUESTS_MAX = 2 * BATCH_REQUESTS_MAX;
-
-const TOO_MANY_REQUESTS: DecodedRequest = { ok: false, problem: "outOfRange" };
 
 /** The result of a command waits in the fair queue like the answer to a read if it is larger than this. */
 const PROMPT_RESULT_BYTES_MAX = 4 * 1024;
@@ -212,7 +193,7 @@ export class NatsClientListener implements ClientListener {
       nodeId,
       onMissed: (subject, reply) => {
         this.#logOnce(DEAD_MEMBER, subject, { subject });
-        this.#publish(reply, this.#codec.encodeResponse(MISSED));
+        this.#publish(reply, this.#encoded(MISSED, true));
       },
       onAnnouncerLeft: () => this.#announce(),
       onAnnounced: (otherId) => rivals.noteAnnouncement(otherId),
@@ -342,62 +323,48 @@ export class NatsClientListener implements ClientListener {
     const refusal = clusterRefusal(clusterId, this.#clusterId, rivalId);
     if (refusal !== null) {
       this.counters.refused += batch?.length ?? 1;
-      return this.#publish(reply, this.#withClusterId(this.#codec.encodeResponse(refusal), rivalId));
+      return this.#publish(reply, this.#withClusterId(this.#encoded(refusal, false), rivalId));
     }
-    const { requests, count } = this.#decode(batch ?? [bytes]);
-    this.counters.requests += count - requests.length;
+    const requests = (batch ?? [bytes]).map((each) => this.#codec.decodeRequest(each));
     if (this.#seen.isRepeated(reply, requests)) return this.#logOnce(REPEATED, kind, { subject });
     const token = namespaceTokenOf(subject);
     const client = this.#accounts.of(reply, this.#clock.nowMs(), token ?? DEFAULT_NAMESPACE);
-    client.requests += count;
+    client.requests += requests.length;
     client.bytes += bytes.length;
-    const hasMany = batch !== null || requests.some((each) => each.ok && each.group !== undefined);
-    const answers = this.#answersTo(reply, hasMany, clusterId === "");
+    const answers = this.#answersTo(reply, batch !== null, clusterId === "");
     const sender = { client, isImported: isImported(reply), answers };
-    for (const [position, each] of requests.entries()) {
-      const origin = { sender, position, inGroup: null };
-      if (!each.ok) this.#refuse(origin, decodeFailure(each.problem));
-      else if (each.group === undefined) this.#handleRequest(each.request, kind, token, origin);
-      else
-        for (const [inGroup, command] of each.group.entries())
-          this.#handleRequest(command, kind, token, { sender, position, inGroup });
-    }
+    let position = 0;
+    for (const each of requests) this.#handleRequest(each, kind, token, sender, position++);
   }
 
-  /** In `count`, each command of a group counts as a request. */
-  #decode(encoded: readonly Uint8Array[]): { requests: DecodedRequest[]; count: number } {
-    const requests: DecodedRequest[] = [];
-    let count = 0;
-    for (const bytes of encoded) {
-      const decoded = count < MESSAGE_REQUESTS_MAX ? this.#codec.decodeRequest(bytes) : TOO_MANY_REQUESTS;
-      count += decoded.ok ? (decoded.group?.length ?? 1) : 1;
-      requests.push(decoded);
-    }
-    return { requests, count };
-  }
-
-  #answersTo(reply: string, hasMany: boolean, asksForId: boolean): Sender["answers"] {
+  #answersTo(reply: string, isBatch: boolean, asksForId: boolean): Sender["answers"] {
     const send: SendAnswers = (message) =>
       this.#publish(reply, asksForId ? this.#withClusterId(message, null) : message);
-    return hasMany ? new ResponseBatch(this.#codec, this.#bytesMax, send) : send;
+    return isBatch ? new ResponseBatch(this.#bytesMax, send) : { add: (_, response) => send(response) };
   }
 
   #withClusterId(response: Uint8Array, rivalId: string | null): Uint8Array {
     return Buffer.concat([response, encodeResponder({ clusterId: this.#clusterId, rivalId })]);
   }
 
-  #handleRequest(decoded: ClientRequest, kind: SubjectKind, namespace: string | null, origin: Origin): void {
-    const request = canonicalRequest(decoded);
-    const problem =
-      subjectProblem(request, kind, namespace) ?? (origin.sender.isImported ? importProblem(request) : null);
-    if (problem !== null) return this.#refuse(origin, invalid(problem));
-    this.#serve(namespace === null ? request : { ...request, namespace }, origin);
+  #handleRequest(
+    decoded: DecodedRequest,
+    kind: SubjectKind,
+    namespace: string | null,
+    sender: Sender,
+    position: number,
+  ): void {
+    if (!decoded.ok) return this.#refuse(sender, position, decodeFailure(decoded.problem));
+    const request = canonicalRequest(decoded.request);
+    const problem = subjectProblem(request, kind, namespace) ?? (sender.isImported ? importProblem(request) : null);
+    if (problem !== null) return this.#refuse(sender, position, invalid(problem));
+    this.#serve(namespace === null ? request : { ...request, namespace }, sender, position);
   }
 
-  #serve(request: ClientRequest, origin: Origin): void {
+  #serve(request: ClientRequest, sender: Sender, position: number): void {
     if (this.#onRequest === null) {
       this.counters.late += 1;
-      return this.#answer(origin, NOT_LEADER, false);
+      return this.#answer(sender, position, NOT_LEADER, false);
     }
     const changes = request.type !== "read";
     let answered = false;
@@ -405,39 +372,32 @@ export class NatsClientListener implements ClientListener {
     const respond: Respond = (response) => {
       if (answered) return;
       answered = isLastResponse(response);
-      if (changes) this.#answerCommand(origin, response);
-      else this.#answer(origin, response, false);
+      if (changes) this.#answerCommand(sender, position, response);
+      else this.#answer(sender, position, response, false);
     };
-    if (request.type === "read") this.#reads.submit(origin.sender.client, request, respond);
-    else this.#commands.submit(origin.sender.client, request, respond);
+    if (request.type === "read") this.#reads.submit(sender.client, request, respond);
+    else this.#commands.submit(sender.client, request, respond);
   }
 
   /** The session keeps a result, so the client gets one that could not be sent in time with its next attempt. */
-  #answerCommand(origin: Origin, response: ClientResponse): void {
+  #answerCommand(sender: Sender, position: number, response: ClientResponse): void {
     if (response.type === "error" || response.result.length <= PROMPT_RESULT_BYTES_MAX)
-      return this.#answer(origin, response, true);
-    const send = (): void => this.#answer(origin, response, true);
-    const giveUp = (): void => this.#answer(origin, RESULT_NOT_SENT, true);
-    this.#reads.enqueueResult(origin.sender.client, send, giveUp, response.result.length);
+      return this.#answer(sender, position, response, true);
+    const send = (): void => this.#answer(sender, position, response, true);
+    const giveUp = (): void => this.#answer(sender, position, RESULT_NOT_SENT, true);
+    this.#reads.enqueueResult(sender.client, send, giveUp, response.result.length);
   }
 
-  #refuse(origin: Origin, response: ClientResponse): void {
+  #refuse(sender: Sender, position: number, response: ClientResponse): void {
     this.counters.refused += 1;
-    this.#answer(origin, response, false);
+    this.#answer(sender, position, response, false);
   }
 
-  #answer({ sender, position, inGroup }: Origin, response: ClientResponse, changes: boolean): void {
-    const { client, answers } = sender;
+  #answer({ client, answers }: Sender, position: number, response: ClientResponse, changes: boolean): void {
     if (!this.#link.isUp) return this.#dropped();
-    const fitting = this.#fitting(response, changes);
-    if (inGroup !== null && answers instanceof ResponseBatch) {
-      client.bytes += answers.addInGroup(position, inGroup, fitting);
-      return;
-    }
-    const bytes = this.#codec.encodeResponse(fitting);
+    const bytes = this.#encoded(response, changes);
     client.bytes += bytes.length;
-    if (answers instanceof ResponseBatch) answers.add(position, bytes);
-    else answers(bytes);
+    answers.add(position, bytes);
   }
 
   get #bytesMax(): number {
@@ -445,9 +405,9 @@ export class NatsClientListener implements ClientListener {
   }
 
   /** `changes` is true if the request may have changed the state. */
-  #fitting(response: ClientResponse, changes: boolean): ClientResponse {
+  #encoded(response: ClientResponse, changes: boolean): Uint8Array {
     const fits = response.type === "error" || response.result.length + RESPONSE_OVERHEAD_BYTES <= this.#bytesMax;
-    return fits ? response : tooLarge(response.result.length, changes);
+    return this.#codec.encodeResponse(fits ? response : tooLarge(response.result.length, changes));
   }
 
   #publish(reply: string, answer: Uint8Array): void {
