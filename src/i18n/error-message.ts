@@ -157,6 +157,7 @@ function keyOf(code: ErrorCode, values: ErrorValues): MessageKey {
   if (code === "INVALID_VALUE" && counter !== undefined) return "error.notACounter";
   if (code === "LIMIT_EXCEEDED" && limit === "namespaces") return "error.tooManyNamespaces";
   if (code === "LIMIT_EXCEEDED" && LEAKS.has(limit)) return "error.leak";
+  if (code === "FEATURE_NOT_ENABLED" && values.command !== undefined) return "error.commandLacking";
   if (code === "NO_LEADER" && namespace !== undefined) return "error.namespaceUnserved";
   if (code === "BROKER_FAILED" && thread !== undefined) return "error.threadFailed";
   if (code === "NODE_STOPPED" && reason !== undefined) return "error.nodeCrashed";

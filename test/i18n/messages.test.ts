@@ -173,6 +173,7 @@ describe("the English and Chinese message catalogs", () => {
       "error.memoryAlarm",
       "error.leak",
       "error.tooManyNamespaces",
+      "error.commandLacking",
       "error.namespaceUnserved",
       "error.owner",
       "error.threadFailed",

@@ -46,6 +46,12 @@ test("a rejected command exits with 3, and its JSON has the code of the handler'
   expect(JSON.parse(stdout)).toMatchObject({ code: "MACHINE_REJECTED", values: { errorCode: "OVERDRAWN" } });
 });
 
+test("a mistyped command is not blamed on the nodes' version", async () => {
+  const { stderr } = await machine("call", "ad");
+  expect(stderr).toContain('has no command "ad". Check the name');
+  expect(stderr).not.toContain("Upgrade");
+});
+
 test.each([
   ["call", "all"],
   ["query", "add"],
