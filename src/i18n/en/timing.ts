@@ -49,7 +49,9 @@ export const TIMING_EN = {
   "sites.places":
     "The sites are {sites}, with round trips of {rtt}. The leader is in {leader}, and the client in {client}.",
   "sites.watched":
-    "Each setting is first watched with {lost} lost and the leader in {leader}, for half of the time. That is the hardest loss that the cluster survives.",
+    "Each setting is first watched with {lost} lost and the leader in {leader}, for half of the time. That puts the leader farthest from a majority.",
+  "sites.watchedWhole":
+    "Each setting is first watched with the leader in {leader}, for half of the time. That puts the leader farthest from a majority.",
   "sites.critical": "Warning: the loss of {site} would leave no majority, whatever the timeouts.",
   simulating: "Simulated {done} of at most {count} settings",
   checking: "Checking on worker threads",
@@ -131,6 +133,8 @@ export const TIMING_EN = {
   "current.forClients": "The cluster already has the setting that is recommended if it only serves clients.",
   "cost.failover": "A frozen leader is replaced in about {ms} ms.",
   "cost.siteLoss": "After the loss of {site}, another site leads in about {ms} ms.",
+  "cost.elections.sites":
+    "Each of the two states of the sites was watched for {span} without a false election. That shows only that each has under {count} a day, with 95% confidence. A longer --duration lowers that bound.",
   "cost.elections":
     "No false election in {span} shows only that there are under {count} a day, with 95% confidence. A longer --duration lowers that bound.",
   "cost.clients": "By default, a dead client keeps its locks for up to {ttl}, and a call fails after {timeout}.",

@@ -46,8 +46,8 @@ export const TIMING_ZH: Readonly<Record<keyof typeof TIMING_EN, string>> = {
   "sites.tooFew": "--sites 至少需要两个站点：一个放领导者，一个放客户端。",
   "sites.size": "--sites 共有 {size} 个节点；允许 {min} 到 {max} 个。",
   "sites.places": "站点为 {sites}，往返时间为 {rtt}。领导者位于 {leader}，客户端位于 {client}。",
-  "sites.watched":
-    "观察每组配置时，前一半时间里 {lost} 失联、领导者位于 {leader}。这是集群能够承受的最不利的站点失联。",
+  "sites.watched": "观察每组配置时，前一半时间里 {lost} 失联、领导者位于 {leader}。这时领导者离多数节点最远。",
+  "sites.watchedWhole": "观察每组配置时，前一半时间里领导者位于 {leader}。这时领导者离多数节点最远。",
   "sites.critical": "警告：{site} 一旦失联，剩下的节点就不足多数，调整超时也无济于事。",
   simulating: "已模拟 {done} 组配置，最多 {count} 组",
   checking: "正在用工作线程验证",
@@ -123,6 +123,8 @@ export const TIMING_ZH: Readonly<Record<keyof typeof TIMING_EN, string>> = {
   "current.forClients": "集群已经在使用仅服务客户端时的推荐配置。",
   "cost.failover": "替换冻结的领导者约需 {ms} 毫秒。",
   "cost.siteLoss": "{site} 失联后，其他站点约需 {ms} 毫秒选出领导者。",
+  "cost.elections.sites":
+    "站点的两种状态各观察了 {span}，都没有误选举。这只能说明每种状态下误选举每天少于 {count} 次（置信度 95%）。加大 --duration 可以降低这个上界。",
   "cost.elections":
     "{span} 内没有误选举，只能说明它每天少于 {count} 次（置信度 95%）。加大 --duration 可以降低这个上界。",
   "cost.clients": "默认情况下，客户端的锁在进程消失后最多保留 {ttl}，调用在 {timeout} 后超时。",

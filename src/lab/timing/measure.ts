@@ -6,7 +6,7 @@ import { type TimingSetting, usedHeartbeatMs } from "./conditions.ts";
 import { LockHolder, outlastsSplitVote } from "./holder.ts";
 import type { MeasuredCluster, TimingTask } from "./measured-cluster.ts";
 import { atShare } from "./percentile.ts";
-import { hardestLossOf, leaderSiteOf, survivesLossOf } from "./site-plan.ts";
+import { hardestStateOf, leaderSiteOf, survivesLossOf } from "./site-plan.ts";
 import { type LeaderFailure, runTrial, settleWithLeaderIn, TrialTimeout } from "./trial.ts";
 import { type Watched, watchLeader } from "./watch.ts";
 
@@ -35,7 +35,7 @@ export interface TimingResult extends Record<"crash" | "pause", FailoverTimes> {
   /** The new terms during `watchedMs`. */
   readonly falseElections: number;
   readonly falseElectionsPerHour: number;
-  /** If there was none, the rate of false elections is below this with 95% confidence. Otherwise it is null. */
+  /** If there was none, their rate in each watched state is below this with 95% confidence. Otherwise it is null. */
   readonly falseElectionsPerDayMax: number | null;
   readonly leaseShare: number;
   /** How often a default client lost its lock during the trials. */
@@ -156,30 +156,39 @@ async function idleMessageRate(cluster: MeasuredCluster, forMs: number): Promise
   return ((cluster.messages - before) * 1000) / forMs;
 }
 
-/** A cluster with sites spends the first half of the time in its hardest loss of a site, which it must bear too. */
+interface WatchedStates extends Watched {
+  /** The time for which each state was watched at least. */
+  readonly eachStateMs: number;
+}
+
+/** A cluster with sites spends the first half of the time in its hardest state, which it must bear too. */
 async function watchAll(
   cluster: MeasuredCluster,
   task: TimingTask,
   onProgress: (watchedMs: number) => void,
-): Promise<Watched> {
+): Promise<WatchedStates> {
   const { sites } = cluster.trials;
-  const loss = sites && hardestLossOf(sites.layout);
-  await rest(cluster, task, loss?.leader);
-  if (!loss) return watchLeader(cluster, task, onProgress);
+  const hardest = sites && hardestStateOf(sites.layout);
+  await rest(cluster, task, hardest?.leader);
+  if (!hardest) {
+    const watched = await watchLeader(cluster, task, onProgress);
+    return { ...watched, eachStateMs: watched.watchedMs };
+  }
   const halfMs = Math.floor(task.durationMs / 2);
-  const fault = sites.lossOf(loss.lost);
-  await fault.do();
-  const without = await watchLeader(cluster, { ...task, durationMs: halfMs }, onProgress);
-  await fault.heal();
+  const fault = hardest.lost === null ? null : sites.lossOf(hardest.lost);
+  await fault?.do();
+  const hard = await watchLeader(cluster, { ...task, durationMs: halfMs }, onProgress);
+  await fault?.heal();
   await rest(cluster, task);
-  if (without.watchedMs < halfMs) return without;
-  const whole = await watchLeader(cluster, { ...task, durationMs: task.durationMs - halfMs }, (ms) =>
+  if (hard.watchedMs < halfMs) return { ...hard, eachStateMs: 0 };
+  const usual = await watchLeader(cluster, { ...task, durationMs: task.durationMs - halfMs }, (ms) =>
     onProgress(halfMs + ms),
   );
   return {
-    watchedMs: without.watchedMs + whole.watchedMs,
-    unleasedMs: without.unleasedMs + whole.unleasedMs,
-    elections: without.elections + whole.elections,
+    watchedMs: hard.watchedMs + usual.watchedMs,
+    unleasedMs: hard.unleasedMs + usual.unleasedMs,
+    elections: hard.elections + usual.elections,
+    eachStateMs: Math.min(hard.watchedMs, usual.watchedMs),
   };
 }
 
@@ -188,11 +197,12 @@ type WatchedFigures = Pick<
   "watchedMs" | "falseElections" | "falseElectionsPerHour" | "falseElectionsPerDayMax" | "leaseShare"
 >;
 
-const figuresOf = ({ watchedMs, unleasedMs, elections }: Watched): WatchedFigures => ({
+const figuresOf = ({ watchedMs, unleasedMs, elections, eachStateMs }: WatchedStates): WatchedFigures => ({
   watchedMs,
   falseElections: elections,
   falseElectionsPerHour: (elections * HOUR_MS) / watchedMs,
-  falseElectionsPerDayMax: elections === 0 ? Math.ceil((EXPECTED_AT_95 * 24 * HOUR_MS) / watchedMs) : null,
+  falseElectionsPerDayMax:
+    elections === 0 && eachStateMs > 0 ? Math.ceil((EXPECTED_AT_95 * 24 * HOUR_MS) / eachStateMs) : null,
   leaseShare: Math.max(0, 1 - unleasedMs / watchedMs),
 });
 

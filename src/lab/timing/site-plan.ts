@@ -17,10 +17,19 @@ export const nodesIn = (layout: SiteLayout, site: string): NodeId[] =>
 export const longestRttMs = ({ rttMs }: SiteLayout): number => Math.max(0, ...Object.values(rttMs));
 
 /** Returns the round trip in which a leader in `site` hears from a majority. It is Infinity if `lost` leaves none. */
-export function quorumRttMs(layout: SiteLayout, site: string, lost: string | null = null): number {
-  const sites = [...nodeSitesOf(layout).values()];
-  const tripsMs = sites.filter((one) => one !== lost).map((one) => rttBetween(layout, site, one));
-  return tripsMs.sort((a, b) => a - b)[Math.floor(sites.length / 2)] ?? Infinity;
+export const quorumRttMs = (layout: SiteLayout, site: string, lost: string | null = null): number =>
+  rttWithout(layout, site, lost === null ? [] : nodesIn(layout, lost));
+
+/** Returns the round trip to a majority from the best placed of the nodes that remain without `lost`. */
+export const successorRttMs = (layout: SiteLayout, lost: readonly NodeId[]): number =>
+  Math.min(...sitesWithout(layout, lost).map((site) => rttWithout(layout, site, lost)));
+
+const sitesWithout = (layout: SiteLayout, lost: readonly NodeId[]): string[] =>
+  [...nodeSitesOf(layout)].filter(([id]) => !lost.includes(id)).map(([, site]) => site);
+
+function rttWithout(layout: SiteLayout, site: string, lost: readonly NodeId[]): number {
+  const tripsMs = sitesWithout(layout, lost).map((one) => rttBetween(layout, site, one));
+  return tripsMs.sort((a, b) => a - b)[Math.floor(nodeSitesOf(layout).size / 2)] ?? Infinity;
 }
 
 /** Returns whether the other sites are a majority. */
@@ -31,22 +40,25 @@ export const survivesLossOf = (layout: SiteLayout, site: string): boolean =>
 export const criticalSitesOf = (layout: SiteLayout): string[] =>
   siteNamesOf(layout).filter((site) => !survivesLossOf(layout, site));
 
-export interface SiteLoss {
-  readonly lost: string;
+export interface SiteState {
+  /** Null if no site is lost. */
+  readonly lost: string | null;
   /** The site in which the leader stands meanwhile. */
   readonly leader: string;
 }
 
 /**
- * Of the losses that the cluster survives, returns the one that puts a leader farthest from a majority, or null if it
- * survives none. In a tie the larger site is lost, which leaves fewer nodes to stand in for a late one.
+ * Of the states that keep a majority, returns the one that puts the leader farthest from it. Returns null if that is
+ * the usual state, with no loss and the leader in the first site. In a tie the most nodes are lost, which leaves fewer
+ * to stand in for a late one.
  */
-export function hardestLossOf(layout: SiteLayout): SiteLoss | null {
+export function hardestStateOf(layout: SiteLayout): SiteState | null {
   const names = siteNamesOf(layout);
-  const losses = names
-    .filter((lost) => survivesLossOf(layout, lost))
-    .flatMap((lost) => names.filter((leader) => leader !== lost).map((leader) => ({ lost, leader })));
-  const rttMsOf = ({ lost, leader }: SiteLoss): number => quorumRttMs(layout, leader, lost);
-  const sizeOf = ({ lost }: SiteLoss): number => nodesIn(layout, lost).length;
-  return losses.sort((a, b) => rttMsOf(b) - rttMsOf(a) || sizeOf(b) - sizeOf(a))[0] ?? null;
+  const states = [null, ...names.filter((lost) => survivesLossOf(layout, lost))].flatMap((lost) =>
+    names.filter((leader) => leader !== lost).map((leader) => ({ lost, leader })),
+  );
+  const rttMsOf = ({ lost, leader }: SiteState): number => quorumRttMs(layout, leader, lost);
+  const sizeOf = ({ lost }: SiteState): number => (lost === null ? 0 : nodesIn(layout, lost).length);
+  const [hardest = null] = states.toSorted((a, b) => rttMsOf(b) - rttMsOf(a) || sizeOf(b) - sizeOf(a));
+  return hardest === states[0] ? null : hardest;
 }

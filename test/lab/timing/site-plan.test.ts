@@ -1,7 +1,7 @@
 /** Which losses of a site a cluster survives, and which of them is the hardest. */
 import { expect, test } from "vitest";
 import { type SiteLayout, siteLayoutOf } from "../../../src/lab/faults/sites.ts";
-import { criticalSitesOf, hardestLossOf, quorumRttMs } from "../../../src/lab/timing/site-plan.ts";
+import { criticalSitesOf, hardestStateOf, quorumRttMs } from "../../../src/lab/timing/site-plan.ts";
 
 const layoutOf = (sites: Record<string, number>, rttMs: Record<string, number> | number = 80) =>
   siteLayoutOf(Object.entries(sites), typeof rttMs === "number" ? rttMs : Object.entries(rttMs)) as SiteLayout;
@@ -27,8 +27,9 @@ test.each([
   expect(criticalSitesOf(layoutOf(sites))).toEqual(critical);
 });
 
-test("the hardest loss puts a leader farthest from a majority, and in a tie takes the most nodes", () => {
-  expect(hardestLossOf(WORLD)).toEqual({ lost: "us", leader: "eu" });
-  expect(hardestLossOf(layoutOf({ asia: 1, eu: 2, us: 2 }))?.lost).toBe("eu");
-  expect(hardestLossOf(layoutOf({ eu: 2, us: 2 }))).toBeNull();
+test("the hardest state puts a leader farthest from a majority, and in a tie takes the most nodes", () => {
+  expect(hardestStateOf(WORLD)).toEqual({ lost: "us", leader: "eu" });
+  expect(hardestStateOf(layoutOf({ asia: 1, eu: 2, us: 2 }))?.lost).toBe("eu");
+  expect(hardestStateOf(layoutOf({ eu: 2, asia: 1 }))).toEqual({ lost: null, leader: "asia" });
+  expect(hardestStateOf(layoutOf({ eu: 2, us: 2 }))).toBeNull();
 });

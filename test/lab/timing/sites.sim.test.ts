@@ -60,6 +60,12 @@ test("a timing is rejected if the leader's lease lapses only after the loss of a
   expect(result.idleMessagesPerSecond).toBeCloseTo(80, 0);
 });
 
+test("a timing is rejected if the lease lapses only for a leader in the far site, and the bound is that of one state", async () => {
+  const far = clusterOf({ eu: 2, asia: 1 }, { "eu:asia": 400 });
+  const result = await simulateTiming({ ...far, durationMs: 20_000, trials: 1, isInFull: true });
+  expect(result).toMatchObject({ flaws: ["lease"], falseElectionsPerDayMax: Math.ceil((2.9957 * 86_400) / 10) });
+});
+
 test("a timing has no trials of a site's loss if the first site is needed for a majority", async () => {
   const result = await simulateTiming({ ...clusterOf({ eu: 2, us: 1 }, { "eu:us": 80 }), durationMs: 2000, trials: 1 });
   expect(result.isStable).toBe(true);

@@ -9,7 +9,7 @@ import {
   usedHeartbeatMs,
 } from "../../../lab/timing/conditions.ts";
 import type { FailoverTimes, TimingResult } from "../../../lab/timing/measure.ts";
-import { leaderSiteOf } from "../../../lab/timing/site-plan.ts";
+import { hardestStateOf, leaderSiteOf } from "../../../lab/timing/site-plan.ts";
 import { LEASE_TTL_MS } from "../../../lib/client/lease/lease-ttl.ts";
 import { scaledToTimeout } from "../../../lib/client/session/cluster-timing.ts";
 import { CALL_TIMEOUT_MS } from "../../../lib/client/session/session-client.ts";
@@ -211,7 +211,7 @@ function adviceOn(translate: TimingTranslate, heading: string, result: TimingRes
       ? [translate("cost.siteLoss", { site: leaderSiteOf(layout), ms: whole(siteLoss.p50) })]
       : []),
     ...(layout ? criticalSiteLines(translate, layout) : []),
-    ...(count === null ? [] : [translate("cost.elections", { count, span: formatSpan(result.watchedMs) })]),
+    ...(count === null ? [] : [boundText(translate, count, result, network)]),
     translate("cost.clients", { ttl: formatSpan(ttlMs), timeout: formatSpan(callTimeoutMs) }),
     ...(isHeartbeatCapped(setting) ? [translate("capped.advice", { ms: result.usedHeartbeatMs })] : []),
     ...(result.isStable ? [] : [translate("cost.lease", { share: leasePercent(result) })]),
@@ -219,6 +219,13 @@ function adviceOn(translate: TimingTranslate, heading: string, result: TimingRes
   ];
   const how = translate("recommended", { options: timingOptionsOf(setting), flags: timingFlagsOf(setting) });
   return wrapReport([heading, ...costs.map((cost) => `  ${cost}`), how].join("\n"));
+}
+
+function boundText(translate: TimingTranslate, count: number, { watchedMs }: TimingResult, network: Network): string {
+  const { layout } = network.conditions;
+  return layout && hardestStateOf(layout)
+    ? translate("cost.elections.sites", { count, span: formatSpan(watchedMs / 2) })
+    : translate("cost.elections", { count, span: formatSpan(watchedMs) });
 }
 
 function currentText(translate: TimingTranslate, current: TimingResult, highlights: Highlights): string {

@@ -3,9 +3,10 @@ import type { SiteLayout } from "../../../lab/faults/sites.ts";
 import {
   clientSiteOf,
   criticalSitesOf,
-  hardestLossOf,
+  hardestStateOf,
   leaderSiteOf,
   longestRttMs,
+  type SiteState,
 } from "../../../lab/timing/site-plan.ts";
 import type { TimingTranslate } from "./text.ts";
 
@@ -25,12 +26,15 @@ export const roundTripsText = (layout: SiteLayout, unit: "ms" | ""): string =>
 export const criticalSiteLines = (translate: TimingTranslate, layout: SiteLayout): string[] =>
   criticalSitesOf(layout).map((site) => translate("sites.critical", { site }));
 
+const watchedText = (translate: TimingTranslate, { lost, leader }: SiteState): string =>
+  lost === null ? translate("sites.watchedWhole", { leader }) : translate("sites.watched", { lost, leader });
+
 export function sitePlanLines(translate: TimingTranslate, layout: SiteLayout): string[] {
-  const loss = hardestLossOf(layout);
+  const hardest = hardestStateOf(layout);
   const places = { leader: leaderSiteOf(layout), client: clientSiteOf(layout) };
   return [
     translate("sites.places", { sites: sitesText(layout), rtt: roundTripsText(layout, "ms"), ...places }),
-    ...(loss === null ? [] : [translate("sites.watched", { ...loss })]),
+    ...(hardest === null ? [] : [watchedText(translate, hardest)]),
     ...criticalSiteLines(translate, layout),
   ];
 }
