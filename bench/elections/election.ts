@@ -31,7 +31,7 @@ export const electionBench: Bench = {
   hasTable: true,
   run: (run) => (run.options.setting === undefined ? benchElection(run) : benchRestart(run, run.options.setting)),
   caveats: (options) => (isGiven(options, "election-timeout") ? [benchText("caveat.start")] : []),
-  waitsFor: "election",
+  waitsFor: () => "election",
   picture: latencyPicture(CHART),
   sweep: { chart: CHART, estimateMs: (options) => (options.trials + 1) * stepDurationsOf(options).clusterMs },
 };

@@ -136,7 +136,7 @@ export const failover: Bench = {
   sync: "fdatasync of each batch on every node",
   hasTable: true,
   hasHistogram: FAILOVER_CHART.shows,
-  waitsFor: "stableLeader",
+  waitsFor: (cases) => (cases.includes("site-loss") ? "stableLeaderElsewhere" : "stableLeader"),
   refusesSites,
   run: benchFailover,
   caveats: failoverCaveats,

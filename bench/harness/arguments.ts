@@ -81,7 +81,7 @@ export interface BenchDefaults {
   /** The default of `--seconds`, if it is not 3. */
   readonly seconds?: number;
   /** What each trial waits for. A setting with which that cannot happen is not measured. */
-  readonly waitsFor?: TrialGoal;
+  waitsFor?(cases: readonly string[]): TrialGoal;
   /** Present if the benchmark takes lists of settings. */
   readonly sweep?: object;
   /** Present if the benchmark can be simulated. */
@@ -205,7 +205,8 @@ type Settings = Pick<BenchOptions, "setting" | "sweep">;
 
 function settingsOf(given: GivenValues, bench: BenchDefaults, sizes: readonly number[]): Settings {
   if (bench.sweep === undefined) return {};
-  const sweep = sweepPlanOf(given.typed, sizes, bench.waitsFor);
+  const cases = someOf(bench.cases)(given.get("case") ?? "") ?? bench.cases;
+  const sweep = sweepPlanOf(given.typed, sizes, bench.waitsFor?.(cases));
   if (sweep.combinations.length > 1) return { sweep };
   const setting = sweep.combinations[0]?.setting;
   return setting === undefined ? {} : { setting };
@@ -221,12 +222,13 @@ export const layoutOfRun = (settings: Settings): SiteLayout | undefined =>
 function casesOf(given: GivenValues, bench: BenchDefaults, settings: Settings): readonly string[] {
   const simulation = given.has("simulated") ? bench.simulation : undefined;
   const names = simulation?.cases ?? (firstSettingOf(settings) && bench.casesWithSetting) ?? bench.cases;
-  const allowed = benchText(simulation ? "allowed.simulatedCases" : "allowed.names", { names: names.join(", ") });
   const refusalOf = (name: string): Refusal | null => bench.refusesSites?.(name, layoutOfRun(settings)) ?? null;
+  const possible = names.filter((name) => refusalOf(name) === null);
+  const allowed = benchText(simulation ? "allowed.simulatedCases" : "allowed.names", { names: possible.join(", ") });
   const chosen = flagOfBench(given, "case", someOf(names), allowed);
   const [refusal] = chosen?.flatMap((name) => refusalOf(name) ?? []) ?? [];
   if (refusal !== undefined) throw usageError(refusal);
-  return chosen ?? names.filter((name) => refusalOf(name) === null);
+  return chosen ?? possible;
 }
 
 /**

@@ -95,6 +95,15 @@ describe("the command line of the benchmarks", () => {
     ],
     [["failover", "--election-timeout", "150-300,1s-2s", "--lease", "200"], "below the shortest election timeout"],
     [["failover", "--election-timeout", "150-300", "--rtt", "0,300"], "--rtt 300, every leader steps down"],
+    [
+      "failover --sites a=2,b=2,c=1 --rtt a:b=80,a:c=350,b:c=350 --election-timeout 150-300".split(" "),
+      "every leader steps down",
+    ],
+    [
+      "failover --case crash --sites a=1,b=1,c=1 --rtt a:b=80,a:c=80,b:c=350 --election-timeout 150-300".split(" "),
+      "every leader steps down",
+    ],
+    [["failover", "--sites", "eu=1,us=2", "--case", "kill"], "nats-restart, pause-idle, site-loss"],
     [["failover", "--case", "site-loss"], "--case site-loss needs sites"],
     [["failover", "--sites", "eu=3,us=2", "--case", "site-loss"], "the other sites are no majority"],
     [["failover", "--sites", "eu=2,us=2", "--case", "site-loss", "--simulated"], "the other sites are no majority"],
@@ -133,6 +142,11 @@ describe("the command line of the benchmarks", () => {
     expect(setting.cluster.conditions).toMatchObject({ rttMs: 3, layout: { rttMs: { "a:b": 1, "a:c": 3, "b:c": 2 } } });
     const swept = optionsOf("20,80").sweep.combinations;
     expect(swept.map((one) => one.setting.cluster.conditions.layout.rttMs["b:c"])).toEqual([20, 80]);
+  });
+
+  test("takes a far site that only the loss of a site would need, if no case loses one", () => {
+    const flags = "--case crash --sites a=2,b=2,c=1 --rtt a:b=80,a:c=350,b:c=350 --election-timeout 150-300";
+    expect(requestOf("failover", ...flags.split(" ")).options.cases).toEqual(["crash"]);
   });
 
   test.each([
