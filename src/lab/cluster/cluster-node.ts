@@ -74,7 +74,7 @@ export interface ClusterNodeHooks extends Omit<NodeHooks, "spawn"> {
   readonly heal: (id: NodeId) => Promise<void>;
   readonly isDiskFull: (id: NodeId) => Promise<boolean>;
   readonly watchRestart: (id: NodeId, restart: Promise<void>) => Promise<void>;
-  readonly onMachineChanged: () => void;
+  readonly onMachineChanged: (stateMachine: string) => void;
   readonly onCrashed: (id: NodeId) => void;
   /** Called when the node's worker is about to exit in the middle of a write. */
   readonly onTorn: (id: NodeId) => void;
@@ -197,8 +197,9 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
     const given = optionalOptions("options", options, "an object with stateMachine");
     checkOptionNames("restart", given, ["stateMachine"], ["stateMachine"]);
     if (given.stateMachine !== undefined) {
-      this.changeMachine(checkedMachineUrl(given.stateMachine));
-      this.#hooks.onMachineChanged();
+      const stateMachine = checkedMachineUrl(given.stateMachine);
+      this.changeMachine(stateMachine);
+      this.#hooks.onMachineChanged(stateMachine);
       if (this.running) await this.shutDown();
     }
     await this.#hooks.watchRestart(this.id, super.restart());

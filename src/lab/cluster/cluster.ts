@@ -32,7 +32,7 @@ import { faultText } from "../faults/write-fault.ts";
 import type { ClusterAccess } from "./access.ts";
 import { type BrokerHandle, openBroker, serversAt } from "./broker-handle.ts";
 import { ClusterClient } from "./clients/cluster-client.ts";
-import { ClusterClients } from "./clients/cluster-clients.ts";
+import { ClusterClients, LAB_OPTIONS } from "./clients/cluster-clients.ts";
 import { OwnedClients } from "./clients/owned-clients.ts";
 import { ClusterNode } from "./cluster-node.ts";
 import { ClusterNodes, firstIds } from "./cluster-nodes.ts";
@@ -79,6 +79,8 @@ const REPORT_MS = 500;
 export class Cluster {
   readonly name: string;
   readonly #options: CheckedOptions;
+  /** The module that was given last. A new node loads it. */
+  #stateMachine: string | null;
   readonly #data: DataFolder;
   readonly #broker: Promise<BrokerHandle>;
   readonly #nodes: ClusterNodes;
@@ -104,6 +106,7 @@ export class Cluster {
   constructor(options: CheckedOptions, data: DataFolder) {
     this.name = options.name;
     this.#options = options;
+    this.#stateMachine = options.stateMachine ?? null;
     this.#data = data;
     this.#sites = new ClusterSites(options.layout);
     const emit = this.#emit;
@@ -477,7 +480,7 @@ export class Cluster {
     const onRejection = this.#handlerStacks.addCause;
     const graft = await this.#clients.add((closed) =>
       name === undefined
-        ? connectWith(all, (deps) => new Graft({ ...graftDepsOver(deps), onRejection }), closed)
+        ? connectWith(all, (deps) => new Graft({ ...graftDepsOver(deps), onRejection }), closed, LAB_OPTIONS)
         : this.#namedClients.connect({ ...all, name }, nearServers, onRejection, closed),
     );
     const label = name ?? `#${this.#clients.all.indexOf(graft) + 1}`;
@@ -557,7 +560,8 @@ export class Cluster {
     const hints = this.#options.hints === undefined ? {} : { hints: this.#options.hints };
     const folder = join(this.#data.path, nodeId);
     const priority = priorities[nodeId] ?? 0;
-    const { stateMachine = null, clusterKeyFile = null, drainMs } = this.#options;
+    const { clusterKeyFile = null, drainMs } = this.#options;
+    const stateMachine = this.#stateMachine;
     const own = {
       nodeId,
       folder,
@@ -577,7 +581,8 @@ export class Cluster {
       heal: (id: NodeId) => this.#faults.healNode(id),
       isDiskFull: (id: NodeId) => this.#isDiskFull(id),
       watchRestart: (id: NodeId, restart: Promise<void>) => this.#faults.nodeRestarts(id, restart),
-      onMachineChanged: () => {
+      onMachineChanged: (module: string) => {
+        this.#stateMachine = module;
         for (const node of this.#nodes.all) void node.setAnnouncedByAll("");
       },
       onCrashed: (id: NodeId) => this.#faults.nodeCrashed(id),
@@ -628,6 +633,7 @@ export class Cluster {
     this.#leaders.forget(node);
     this.#lastCauses.delete(node);
     this.#emit({ type: "nodeStopped", node, error: error && this.#handlerStacks.withStack(error) });
+    if (error !== null) this.#membership.nodeFailed(node, error);
     // A node that a fault keeps down is restarted when the fault ends, and not by the monitor.
     this.#monitor.ended(node, error, this.#faults.holdsDown(node) ? { ...end, how: "terminated" } : end);
     this.#abandonUnanswerableCalls();

@@ -43,6 +43,8 @@ export class MembershipManager {
   readonly #admissions = new Set<Promise<void>>();
   /** Nodes that are not members yet. */
   readonly #arriving = new Set<NodeId>();
+  /** For each node that `add` is waiting for. */
+  readonly #rejectAdd = new Map<NodeId, (error: Error) => void>();
   /** Nodes that are being removed, replaced or readmitted. */
   readonly #changing = new Set<NodeId>();
   /** Nodes that were replaced since the cluster started. `readmit` skips them. */
@@ -61,11 +63,18 @@ export class MembershipManager {
     const node = nodes.spawn(nodes.nextId);
     const { id } = node;
     faults.nodeIsNew(id);
-    await this.#admit(node, formation, async () => {
+    const failure = new Promise<never>((_, reject) => this.#rejectAdd.set(id, reject));
+    const admission = this.#admit(node, formation, async () => {
       await this.#drop(node);
       await data.removeNode(id);
     });
+    await Promise.race([admission, failure]).finally(() => this.#rejectAdd.delete(id));
     return id;
+  }
+
+  /** Rejects the `add` of a node that has stopped with an error. The node is kept, because it may be a member by now. */
+  nodeFailed(id: NodeId, { code, message, values }: PlainError): void {
+    this.#rejectAdd.get(id)?.(new GraftError(code, message, values));
   }
 
   remove(id: NodeId): Promise<void> {

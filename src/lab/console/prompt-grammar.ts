@@ -50,7 +50,7 @@ export function parsePromptLine(line: string, nodeIds: readonly string[], places
   const condition = guessedCondition(line, isLinkCondition);
   if (condition !== null) return { type: "problem", problem: { type: "needsLink", column, condition } };
   if (REFUSED_KEYWORDS.includes(keyword))
-    return { type: "problem", problem: { type: "simulatedOnly", column, keyword } };
+    return { type: "problem", problem: { type: "simulatedOnly", column, keyword: faultNameOf(keyword) } };
   if (!isPromptKeyword(keyword)) return { type: "problem", problem: { type: "unknownCommand", column, keyword } };
   try {
     return { type: "command", command: commandOf(keyword, line, new ClusterNames(nodeIds, places)) };
@@ -59,6 +59,8 @@ export function parsePromptLine(line: string, nodeIds: readonly string[], places
     return { type: "problem", problem: { type: "notUnderstood", keyword, problem: error.problem } };
   }
 }
+
+const faultNameOf = (keyword: string): string => (keyword === "power" ? "power loss" : keyword);
 
 const isLinkCondition = (text: string): boolean => parsePromptLine(`link all > all ${text}`, []).type === "command";
 

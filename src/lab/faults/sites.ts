@@ -84,48 +84,34 @@ export function nodeSitesOf(layout: SiteLayout | null): Map<NodeId, string> {
   return new Map(sites.map((site, at) => [`n${at + 1}`, site]));
 }
 
-/**
- * Like `nodeSitesOf`, for a cluster to which nodes have been added, up to number `nodes`, without naming their sites.
- */
-export function grownNodeSitesOf(layout: SiteLayout | null, nodes: number): Map<NodeId, string | null> {
-  const nodeSites = new Map<NodeId, string | null>(nodeSitesOf(layout));
-  while (nodeSites.size < nodes)
-    nodeSites.set(`n${nodeSites.size + 1}`, emptiestSite(siteNamesOf(layout), [...nodeSites.values()]) ?? null);
-  return nodeSites;
-}
-
 /** Returns 0 within a site. */
 export const rttBetween = ({ rttMs }: SiteLayout, one: string, other: string): number =>
   rttMs[`${one}:${other}`] ?? rttMs[`${other}:${one}`] ?? 0;
 
 type Sides = readonly (readonly string[])[];
 
-/** Adds a side with all sites and nodes that `sides` leave out, if there are any. Other clients stay on no side. */
+/** Adds a side with all sites that `sides` leave out, and all such nodes that have no site, if there are any. */
 export function withTheRest(sides: Sides, { nodeSites, sites }: Places): Sides {
-  const named = sides.flat();
-  const wholeSites = sites.filter((site) => !named.some((name) => name === site || nodeSites.get(name) === site));
-  const isCovered = (name: string | null): boolean => [...named, ...wholeSites].some((one) => one === name);
-  const nodes = [...nodeSites].filter(([id, site]) => !isCovered(id) && !isCovered(site)).map(([id]) => id);
-  const rest = [...wholeSites, ...nodes];
+  const withoutSite = [...nodeSites].filter(([, site]) => site === null).map(([id]) => id);
+  const rest = [...sites, ...withoutSite].filter((name) => !sides.some((side) => side.includes(name)));
   return rest.length > 0 ? [...sides, rest] : sides;
 }
 
-/** Returns a name that is listed twice, or a node whose site is on another side, if there is one. */
-export function onTwoSides(sides: Sides, nodeSites: Places["nodeSites"]): string | undefined {
-  const all = sides.flat();
-  const isApartFromItsSite = (name: string): boolean =>
-    sides.some((side) => !side.includes(name) && side.some((other) => other === nodeSites.get(name)));
-  return all.find((name, at) => all.indexOf(name) !== at || isApartFromItsSite(name));
-}
+/** Returns a name that is listed twice, if there is one. */
+export const onTwoSides = (sides: Sides): string | undefined =>
+  sides.flat().find((name, at, all) => all.indexOf(name) !== at);
 
-/** Turns a partition that names sites or clients into one of the nodes that it separates. */
+/** Turns a partition that names sites or clients into one of nodes. A named node is not on the side of its site. */
 export function amongNodes<F extends ScenarioFault<NodeId>>(
   fault: F,
   nodeSites: ReadonlyMap<NodeId, string | null>,
 ): F | Fault<NodeId> {
   if (fault.type !== "partition" || fault.holds !== true) return fault;
+  const named = fault.sides.flat();
   const nodesOn = (side: readonly string[]): NodeId[] =>
-    [...nodeSites].filter(([id, site]) => side.some((name) => name === id || name === site)).map(([id]) => id);
+    [...nodeSites]
+      .filter(([id, site]) => side.some((name) => name === (named.includes(id) ? id : site)))
+      .map(([id]) => id);
   return { type: "partition", sides: fault.sides.map(nodesOn) };
 }
 

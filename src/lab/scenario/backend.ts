@@ -84,6 +84,8 @@ export const refusedAnswer = (code: string): ScenarioAnswer => ({ type: "refused
 export type ScenarioRequest = Exclude<ScenarioOperation, { readonly type: "writeMany" }> & {
   /** The time within which a removal should be done or refused. */
   readonly timeoutMs?: number;
+  /** The site of a new node. */
+  readonly site?: string;
 };
 
 export interface Finding {

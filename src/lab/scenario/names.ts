@@ -1,18 +1,21 @@
 /** Remembers the names that `let` has given, and resolves the names in a line against a view of the cluster. */
 import type { ScenarioFault } from "../faults/fault.ts";
-import { onTwoSides, type Places } from "../faults/sites.ts";
+import { onTwoSides } from "../faults/sites.ts";
 import { type ClusterView, type ScenarioRequest, UnsupportedAction } from "./backend.ts";
 import { highestTerm, leaderOf, UnresolvedName } from "./conditions.ts";
 import type { NodeName, TermName } from "./language/syntax.ts";
+import type { NodeSites } from "./node-sites.ts";
 import { type NodeRoster, oneIn, resolvedFault, severalIn } from "./resolve.ts";
 import type { OnUnchecked } from "./warnings.ts";
 
 export class ScenarioNames {
   readonly #nodes = new Map<string, string>();
   readonly #terms = new Map<string, number>();
+  readonly #sites: NodeSites;
   readonly #onUnchecked: OnUnchecked;
 
-  constructor(onUnchecked: OnUnchecked) {
+  constructor(sites: NodeSites, onUnchecked: OnUnchecked) {
+    this.#sites = sites;
     this.#onUnchecked = onUnchecked;
   }
 
@@ -33,18 +36,20 @@ export class ScenarioNames {
     return id;
   }
 
-  /** Replaces the node names in the operation with ids. */
+  /** Replaces the node names in the operation with ids, and gives a new node its site. */
   inRequest(operation: ScenarioRequest, view: ClusterView): ScenarioRequest {
     const idOf = (name: NodeName | null): string | null => (name === null ? null : this.node(name, view));
     if (operation.type === "write") return { ...operation, on: idOf(operation.on) };
     if (operation.type === "read") return { ...operation, from: idOf(operation.from) };
     if (operation.type === "delete" || operation.type === "cas") return operation;
     if (operation.type === "transfer") return { ...operation, node: idOf(operation.node) };
-    return { ...operation, node: this.node(operation.node, view) };
+    const node = this.node(operation.node, view);
+    const site = operation.type === "add" ? this.#sites.place(node, view) : undefined;
+    return { ...operation, node, ...(site !== undefined && { site }) };
   }
 
   /** Replaces the node names in the fault with ids. @throws UnsupportedAction if a name is on two sides */
-  inFault(named: ScenarioFault<NodeName>, view: ClusterView, places: Places): ScenarioFault<string> {
+  inFault(named: ScenarioFault<NodeName>, view: ClusterView, clients: readonly string[]): ScenarioFault<string> {
     // A node that has not been added yet can be partitioned off, but no other fault applies to it.
     const roster = rosterOf(named.type === "partition" ? view : withoutReserve(view));
     const idsOf = (name: NodeName): readonly string[] => {
@@ -52,8 +57,8 @@ export class ScenarioNames {
       if (name === "followers" && ids.length === 0) this.#onUnchecked({ type: "noFollowers" });
       return ids;
     };
-    const fault = resolvedFault(named, (name) => this.node(name, view), idsOf, places);
-    const twice = fault.type === "partition" && fault.holds ? onTwoSides(fault.sides, places.nodeSites) : undefined;
+    const fault = resolvedFault(named, (name) => this.node(name, view), idsOf, this.#sites.placesIn(view, clients));
+    const twice = fault.type === "partition" && fault.holds ? onTwoSides(fault.sides) : undefined;
     if (twice !== undefined) throw new UnsupportedAction(`${twice} is on two sides of the partition`);
     return fault;
   }

@@ -9,7 +9,6 @@
 
 import type { OnLongSearch } from "../checkers/linearizability.ts";
 import type { ScenarioFault } from "../faults/fault.ts";
-import { grownNodeSitesOf, type Places, siteNamesOf } from "../faults/sites.ts";
 import { WriteAudit } from "./audit.ts";
 import type { Backend, ClusterView, Finding } from "./backend.ts";
 import { LineChecks } from "./clients/line-checks.ts";
@@ -17,6 +16,7 @@ import { NamedClients } from "./clients/named-clients.ts";
 import { Expectations } from "./expectations.ts";
 import type { Action, NodeName, Scenario, SourceLine, Statement } from "./language/syntax.ts";
 import { ScenarioNames } from "./names.ts";
+import { NodeSites } from "./node-sites.ts";
 import { ScenarioOperations } from "./operations.ts";
 import { failedWith, type LineProblem, lineProblemOf, type ScenarioFailure, type ScenarioResult } from "./result.ts";
 import { Timeline } from "./timeline.ts";
@@ -69,7 +69,6 @@ class Play {
   readonly #backend: Backend;
   readonly #clients: NamedClients;
   readonly #handlers: PlayHandlers;
-  readonly #sites: Omit<Places, "clients">;
   readonly #names: ScenarioNames;
   readonly #expectations: Expectations;
   readonly #operations: ScenarioOperations;
@@ -78,16 +77,14 @@ class Play {
   /** What the current line has left unchecked. */
   #unchecked: Unchecked[] = [];
 
-  constructor({ cluster, nodes }: Scenario, backend: Backend, clients: NamedClients, handlers: PlayHandlers) {
-    const layout = cluster.layout ?? null;
-    this.#sites = { sites: siteNamesOf(layout), nodeSites: grownNodeSitesOf(layout, nodes) };
+  constructor(scenario: Scenario, backend: Backend, clients: NamedClients, handlers: PlayHandlers) {
     this.#clients = clients;
     this.#backend = backend;
     this.#handlers = handlers;
     this.#timeline = new Timeline(backend);
     const writes = new WriteHistory();
     const onUnchecked: OnUnchecked = (unchecked) => void this.#unchecked.push(unchecked);
-    this.#names = new ScenarioNames(onUnchecked);
+    this.#names = new ScenarioNames(new NodeSites(scenario), onUnchecked);
     this.#expectations = new Expectations(backend, clients, this.#names, writes, onUnchecked);
     this.#operations = new ScenarioOperations(backend, clients, this.#names, writes);
     this.#audit = new WriteAudit(backend, this.#operations, writes, onUnchecked);
@@ -162,7 +159,7 @@ class Play {
 
   async #fault(named: ScenarioFault<NodeName>, forMs?: number): Promise<void> {
     const backend = this.#backend;
-    const fault = this.#names.inFault(named, backend.currentView(), { ...this.#sites, clients: this.#clients.names });
+    const fault = this.#names.inFault(named, backend.currentView(), this.#clients.names);
     await backend.fault(fault, forMs);
     if (fault.type === "restart") await backend.until((now) => areBack(now, fault.nodes), RESTART_MS);
   }

@@ -10,7 +10,7 @@ export interface RequestTarget {
   transfer(to: string | null): Promise<ScenarioAnswer>;
   remove(node: string, timeoutMs?: number): Promise<ScenarioAnswer>;
   /** Adds the node as a member, and starts it first if necessary. */
-  admit(node: string): Promise<ScenarioAnswer>;
+  admit(node: string, site?: string): Promise<ScenarioAnswer>;
 }
 
 export function dispatchRequest(target: RequestTarget, request: ScenarioRequest): Promise<ScenarioAnswer> {
@@ -31,6 +31,6 @@ export function dispatchRequest(target: RequestTarget, request: ScenarioRequest)
       return target.remove(request.node, request.timeoutMs);
     case "add":
     case "replace":
-      return target.admit(request.node);
+      return target.admit(request.node, request.site);
   }
 }

@@ -110,9 +110,10 @@ export async function connectWith(
   options: ConnectOptions,
   assemble: typeof graftOver,
   cancel?: AbortSignal,
+  callersOptions: Readonly<Record<string, true>> = {},
 ): Promise<Graft> {
   checkAbortSignals();
-  checkClientOptions(options, KNOWN);
+  checkClientOptions(options, { ...KNOWN, ...callersOptions });
   const {
     cluster,
     clusterId,

@@ -72,3 +72,33 @@ test("restart refuses a bad option before it stops the node, and a module that d
   await node.restart({ stateMachine: await moduleOf(2) });
   expect(await commands.sign()).toEqual([1, 2]);
 });
+
+test("a new node gets the module that was given last", async () => {
+  const { cluster, commands } = await started(1);
+  await cluster.node("n1").restart({ stateMachine: await moduleOf(2) });
+  const added = await cluster.add();
+  await cluster.node(await settledLeader(cluster)).transferLeadership(added);
+  expect(await commands.sign()).toEqual([2]);
+});
+
+test("add rejects with the error with which the new node stops, and that node can be removed", async () => {
+  const stateMachine = join(await testFolder(), "failing.mjs");
+  const source = `import { existsSync } from "node:fs";
+const fails = existsSync(new URL("fails", import.meta.url));
+export const createStateMachine = () => ({
+  apply() { if (fails) throw new Error("cannot apply"); return new Uint8Array(); },
+  query: () => new Uint8Array(),
+  snapshot: () => [],
+  async restore() {},
+});`;
+  await writeFile(stateMachine, source);
+  const cluster = await startCluster({ size: 1, stateMachine, timing: STEADY, logLevel: "silent" });
+  onTestFinished(() => cluster.close());
+  await cluster
+    .node(await cluster.waitForLeader())
+    .ask({ type: "propose", clientId: 0, sequence: 0, command: new Uint8Array([1]) });
+  await writeFile(join(stateMachine, "../fails"), "");
+  await expect(cluster.add()).rejects.toThrow("cannot apply");
+  await cluster.remove("n2");
+  expect(cluster.nodeIds).toEqual(["n1"]);
+});

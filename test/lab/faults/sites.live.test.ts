@@ -1,5 +1,5 @@
 /** Sites, and partitions that name sites or clients, on real clusters. routes.test.ts has the rules of the lines. */
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { startCluster } from "../../../src/lab/cluster/cluster.ts";
 import { connectLine, RawClient } from "../../conformance/raw-client.ts";
 import { testFolder } from "../../support/live-cluster.ts";
@@ -73,9 +73,18 @@ test("a partition puts a named client on the leader's side without any sites, an
   await expect(cluster.partition(["n1"], ["n2", "n3"])).rejects.toMatchObject(invalid("sides"));
 });
 
+test("the only site cannot be isolated", async () => {
+  const { cluster } = await faultBench({ sites: { eu: 3 } });
+  await expect(cluster.site("eu").isolate()).rejects.toMatchObject(invalid("site"));
+});
+
 test("add puts a node into the given site or else the emptiest, and a folder with other ids cannot take sites", async () => {
   const dataDir = await testFolder();
   const { cluster } = await faultBench({ sites: { eu: 2, us: 1 }, dataDir });
+  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  await cluster.connect({ Site: "eu" });
+  expect(JSON.stringify(warn.mock.calls)).toContain(", site.");
   await expect(cluster.add({ site: "mars" })).rejects.toMatchObject(invalid("site"));
   await cluster.add({ site: "eu" });
   await cluster.add();
@@ -84,7 +93,6 @@ test("add puts a node into the given site or else the emptiest, and a folder wit
     ["n3", "n5"],
   ]);
   await expect(cluster.site("eu").isolate({ forMs: 1 })).resolves.toBeUndefined();
-  await expect(cluster.partition(["n4"], ["eu"])).rejects.toMatchObject(invalid("sides"));
   await cluster.heal();
   await cluster.remove("n4");
   await cluster.close();

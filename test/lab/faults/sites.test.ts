@@ -3,12 +3,13 @@ import { describe, expect, test } from "vitest";
 import { usageMessage } from "../../../src/cli/args/usage.ts";
 import { CLUSTER_COMMAND } from "../../../src/cli/commands/cluster/command.ts";
 import { translatorFor } from "../../../src/i18n/messages.ts";
+import { checkFault } from "../../../src/lab/cluster/faults/check-fault.ts";
 import { checkedPartition } from "../../../src/lab/cluster/faults/check-partition.ts";
 import { checkOptions } from "../../../src/lab/cluster/options.ts";
 import { completionOf } from "../../../src/lab/console/prompt-completion.ts";
 import { parsePromptLine } from "../../../src/lab/console/prompt-grammar.ts";
 import { parseProblemText } from "../../../src/lab/console/scenario-text.ts";
-import { nodeSitesOf } from "../../../src/lab/faults/sites.ts";
+import { amongNodes, nodeSitesOf } from "../../../src/lab/faults/sites.ts";
 import { faultText } from "../../../src/lab/faults/write-fault.ts";
 import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
 import { resolvedFault } from "../../../src/lab/scenario/resolve.ts";
@@ -62,10 +63,24 @@ describe("a partition of a live cluster", () => {
     expect(others).toEqual([undefined, true, true]);
   });
 
+  test("has a named node on its own side, and not on that of its site", () => {
+    expect(amongNodes(check([["eu"], ["n1", "us"]]), PLACES.nodeSites).sides).toEqual([["n2"], ["n1", "n3", "n4"]]);
+  });
+
+  test("says how a side is written", () => {
+    expect(() => checkFault({ type: "partition", sides: ["eu", "us"] }, NODE_IDS, false)).toThrow('["eu"]');
+  });
+
   test("is refused if a site and a client share a name, or if it names a client of a real nats-server", () => {
     expect(() => check([["eu"], ["us"]], { clients: ["eu"] })).toThrow("one meaning");
     expect(() => check([["n1"], ["web"]], { isEmbedded: false })).toThrow("real nats-server");
   });
+});
+
+test("a forced fault of the network takes an unknown name only if it can be a node's id", () => {
+  const cut = (from: string) => () => checkFault({ type: "cut", links: [{ from, to: null }] }, NODE_IDS, true);
+  expect(cut("n9")).not.toThrow();
+  expect(cut("eu")).toThrow(expect.objectContaining({ code: "UNKNOWN_NODE" }));
 });
 
 describe("graft cluster", () => {
@@ -98,7 +113,8 @@ describe("the prompt", () => {
     ["isolate eu us for 5s", "partition eu | us | asia"],
     ['isolate "host:42" force', 'partition "host:42" | eu us asia'],
     ["partition eu web", "partition eu web | us asia"],
-    ["partition n1, web", "partition n1 web | us asia n2"],
+    ["partition n1, web", "partition n1 web | eu us asia"],
+    ["isolate eu n4", "partition eu | n4 | us asia"],
     ["partition eu | us", "partition eu | us"],
     ["isolate n1 for 5s", "isolate n1"],
   ])("reads `%s` as `%s`", (line, statement) => {
@@ -141,6 +157,12 @@ describe("a scenario", () => {
     expect(await failureOf(`${puts} 390ms`)).toMatchObject({ type: "answer" });
     // Two of four nodes are no majority. If n4 stood in no site, it would give us and asia one.
     expect(await failureOf(`${start}\nadd n4\nisolate eu\nwait no leader\nexpect no leader for 10s`)).toBeNull();
-    expect(await failureOf(`${start}\npartition n1 | eu`)).toMatchObject({ type: "refused" });
+    expect(await failureOf(`${start}\npartition eu | eu`)).toMatchObject({ type: "refused" });
+  });
+
+  test("adds a node to the site that a removal has emptied, and an earlier partition of that site takes it in", async () => {
+    const start = `${CLUSTER}, priority n1 5\nwait leader = n1 within 1m\nremove n3`;
+    expect(await failureOf(`${start}\npartition asia | eu\nadd n4 fails`)).toBeNull();
+    expect(await failureOf(`${start}\npartition asia | us\nadd n4`)).toBeNull();
   });
 });

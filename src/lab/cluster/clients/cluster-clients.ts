@@ -28,6 +28,8 @@ import { FaultySession } from "./faulty-session.ts";
 /** The name of the short connections on which leases are revoked. */
 const REVOKER = "graft-lab-revoker";
 const NAMES_SHOWN_MAX = 50;
+/** The options that `Cluster.connect` has beyond those of `connect`. */
+export const LAB_OPTIONS = { site: true } as const;
 
 type NamedOptions = ConnectOptions & { readonly name: string; readonly servers: readonly string[] };
 
@@ -98,7 +100,7 @@ export class ClusterClients implements FaultyClients {
         },
       });
     };
-    return connectWith(options, assemble, cancel);
+    return connectWith(options, assemble, cancel, LAB_OPTIONS);
   }
 
   /** The names of the open clients of `Cluster.connect`, and of all that have connected to the embedded broker. */

@@ -10,6 +10,7 @@ import type { InjectOptions } from "../../faults/active-fault.ts";
 import type { Fault, LinkCondition, ScenarioFault } from "../../faults/fault.ts";
 import { isLiveFault, isOfBroker, isOfNetwork, nodesOf } from "../../faults/kinds-of-fault.ts";
 import { MESSAGE_KINDS } from "../../faults/message-kinds.ts";
+import { isNodeId } from "../../faults/sites.ts";
 import { checkFaultShape } from "./fault-shape.ts";
 
 /** The longest period of a `slowLoop` fault. */
@@ -42,8 +43,8 @@ export function checkFault(fault: Fault<NodeId>, known: readonly NodeId[], force
   checkFaultShape(fault);
   if (fault.type === "partition") return;
   // A scenario may cut off a node that has not been added yet.
-  const mayCome = force && isOfNetwork(fault);
-  for (const node of nodesOf(fault)) if (!mayCome && !known.includes(node)) throw unknownNode(node, known);
+  const mayCome = (node: NodeId): boolean => force && isOfNetwork(fault) && isNodeId(node);
+  for (const node of nodesOf(fault)) if (!mayCome(node) && !known.includes(node)) throw unknownNode(node, known);
   switch (fault.type) {
     case "link":
       return checkLinkCondition(fault.weather);

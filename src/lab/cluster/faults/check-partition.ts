@@ -21,7 +21,7 @@ export interface PartitionNames extends Places {
  */
 export function checkedPartition({ sides }: PartitionFault, names: PartitionNames, force: boolean): PartitionFault {
   const meanings = sides.flat().map((name) => meaningOf(name, names, force));
-  checkSides(sides, names);
+  checkSides(sides);
   return { type: "partition", sides, ...(meanings.some((meaning) => meaning !== "node") && { holds: true }) };
 }
 
@@ -42,8 +42,8 @@ function meaningOf(name: string, names: PartitionNames, force: boolean): "node" 
 }
 
 /** Checks that there are at least two non-empty sides and that no node is on two of them. */
-function checkSides(sides: PartitionFault["sides"], { nodeSites }: PartitionNames): void {
-  const twice = onTwoSides(sides, nodeSites);
+function checkSides(sides: PartitionFault["sides"]): void {
+  const twice = onTwoSides(sides);
   if (twice !== undefined) throw invalidOption("sides", twice, "each node on one side");
   if (sides.length < 2 || sides.some((side) => side.length === 0))
     throw invalidOption("sides", sides.length, "two or more, of one node or more each");

@@ -10,7 +10,7 @@
  * (`node-plan.ts`), so the order in which faults end does not matter, and the other faults go on without a gap.
  */
 import { setTimeout as pause } from "node:timers/promises";
-import { type ErrorCode, type GraftError, isGraftError } from "../../../lib/errors.ts";
+import { type ErrorCode, type GraftError, invalidOption, isGraftError } from "../../../lib/errors.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { Timer } from "../../../lib/raft/ports/clock.ts";
 import type { ActiveFault, InjectOptions } from "../../faults/active-fault.ts";
@@ -94,6 +94,8 @@ export class FaultInjector {
     this.#ending.signal.throwIfAborted();
     const names = { ...this.#partitionNames, clients: [] };
     const sides = withTheRest([[site]], names);
+    if (sides.length < 2)
+      throw invalidOption("site", site, "one of several sites, because it is isolated from the others");
     await this.#injectChecked(checkedPartition({ type: "partition", sides }, names, false), options);
   }
 

@@ -48,6 +48,8 @@ const node = satisfying((value) => typeof value === "string", "a node id");
 const nodeOrAny = satisfying((value) => typeof value === "string" || value === null, "a node id, or null for any node");
 const kind = satisfying((value) => typeof value === "string" || value === null, "a message kind, or null for any kind");
 const nodes = listOf(node, "an array of node ids");
+const name = satisfying((value) => typeof value === "string", "a node id, a site or a client");
+const side = listOf(name, 'an array for each side, such as ["n1", "n2"] or ["eu"]');
 const links = listOf(objectWith({ from: nodeOrAny, to: nodeOrAny }), "an array of objects with from and to");
 
 const LINK_CONDITIONS: Record<LinkCondition["type"], Fields> = {
@@ -82,7 +84,7 @@ const FAULTS: Record<Fault<NodeId>["type"], Fields> = {
   jump: { node, ms: number },
   cut: { links },
   link: { links, weather: variantOf(LINK_CONDITIONS) },
-  partition: { sides: listOf(nodes, "arrays of node ids") },
+  partition: { sides: listOf(side, "arrays of node ids, sites and clients") },
   block: { filter: objectWith({ kind, from: nodeOrAny, to: nodeOrAny }) },
   ofClient: { how: variantOf({ isolate: {}, pause: {}, delay: { ms: number } }) },
   heal: {},

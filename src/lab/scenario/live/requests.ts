@@ -70,11 +70,11 @@ export class LiveRequests implements RequestTarget {
   }
 
   /** Starts the node if necessary and adds it. A brand-new node gets the cluster's next id, which must equal `id`. */
-  async admit(id: NodeId): Promise<ScenarioAnswer> {
+  async admit(id: NodeId, site?: string): Promise<ScenarioAnswer> {
     const { cluster, faults } = this.#deps;
     if (!cluster.nodeIds.includes(id)) {
       if (id !== cluster.nextId) return refusedAnswer("UNKNOWN_NODE");
-      await cluster.add();
+      await cluster.add(site === undefined ? {} : { site });
       return DONE;
     }
     await faults.start(id);

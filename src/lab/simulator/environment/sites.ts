@@ -1,6 +1,6 @@
 /** Where the hosts of a simulation stand, and the partitions that hold their messages. `routes.ts` has the rules. */
 import { type HostPlace, type Partition, Routes } from "../../faults/routes.ts";
-import { grownNodeSitesOf, type SiteLayout, siteNamesOf } from "../../faults/sites.ts";
+import { nodeSitesOf, type SiteLayout, siteNamesOf } from "../../faults/sites.ts";
 import type { FaultTimers } from "../../faults/timers.ts";
 
 export class SimulatedSites {
@@ -13,13 +13,11 @@ export class SimulatedSites {
     this.routes = new Routes(timers);
   }
 
-  /**
-   * Creates the sites and places their nodes, and further ones up to number `nodes`. Call this before any partition.
-   */
-  set(layout: SiteLayout, nodes = 0): void {
+  /** Creates the sites and places their nodes. Call this before any partition. */
+  set(layout: SiteLayout): void {
     this.names = siteNamesOf(layout);
     this.routes.setSites(layout);
-    for (const [id, site] of grownNodeSitesOf(layout, nodes)) this.place(id, site);
+    for (const [id, site] of nodeSitesOf(layout)) this.place(id, site);
   }
 
   /** Call this before the host connects. */

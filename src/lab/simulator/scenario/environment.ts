@@ -75,7 +75,7 @@ export class ScenarioEnvironment extends SimulatedEnvironment {
   ) {
     super({ ...siteOf(options, nodes), observer }, new Rng(`script ${seed}`), onLine);
     this.options = options;
-    if (options.layout !== undefined) this.broker.sites.set(options.layout, nodes);
+    if (options.layout !== undefined) this.broker.sites.set(options.layout);
     this.interceptor.broker = this.broker;
     this.interceptor.onHold = (message, to, isHeld) => observer?.hold(message, to, isHeld);
     observer?.begin(() => this.loop.nowMs);

@@ -110,10 +110,11 @@ export class ScenarioRequests implements RequestTarget {
     }
   }
 
-  async admit(id: string): Promise<ScenarioAnswer> {
+  async admit(id: string, site?: string): Promise<ScenarioAnswer> {
     const { cluster } = this.#environment;
     const node = this.#environment.node(id);
     if (node === undefined) return refusedAnswer("UNKNOWN_NODE");
+    if (site !== undefined) this.#environment.broker.sites.place(id, site);
     cluster.start(node);
     while (node.driver === null) await this.#environment.sleep(POLL_MS);
     const { member } = node;

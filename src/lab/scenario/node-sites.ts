@@ -1,0 +1,37 @@
+/** Where the nodes of a scenario stand. A further node gets its site when it is added. */
+import { emptiestSite, nodeSitesOf, type Places, siteNamesOf } from "../faults/sites.ts";
+import type { ClusterView } from "./backend.ts";
+import type { Scenario } from "./language/syntax.ts";
+
+export class NodeSites {
+  readonly #sites: readonly string[];
+  readonly #siteOf: Map<string, string>;
+  readonly #ids: readonly string[];
+
+  constructor({ cluster: { layout }, nodes }: Scenario) {
+    this.#sites = siteNamesOf(layout ?? null);
+    this.#siteOf = nodeSitesOf(layout ?? null);
+    this.#ids = Array.from({ length: nodes }, (_, at) => `n${at + 1}`);
+  }
+
+  /** Places a node that has never run in the site with the fewest members. Returns undefined if it places none. */
+  place(id: string, view: ClusterView): string | undefined {
+    if (!isReserve(id, view)) return undefined;
+    const members = view.nodes.filter(({ membership }) => membership !== "none");
+    const site = emptiestSite(
+      this.#sites,
+      members.map((member) => this.#siteOf.get(member.id) ?? null),
+    );
+    if (site !== undefined) this.#siteOf.set(id, site);
+    return site;
+  }
+
+  /** Leaves out the nodes that are still to get a site, so that a partition treats them like that site. */
+  placesIn(view: ClusterView, clients: readonly string[]): Places {
+    const ids = this.#ids.filter((id) => this.#sites.length === 0 || this.#siteOf.has(id) || !isReserve(id, view));
+    return { sites: this.#sites, nodeSites: new Map(ids.map((id) => [id, this.#siteOf.get(id) ?? null])), clients };
+  }
+}
+
+const isReserve = (id: string, { nodes }: ClusterView): boolean =>
+  nodes.some((node) => node.id === id && node.isReserve === true);
