@@ -72,7 +72,7 @@ export class MembershipManager {
     return id;
   }
 
-  /** Rejects the `add` of a node that has stopped with an error. The node is kept, because it may be a member by now. */
+  /** Rejects the `add` of a node that has stopped with an error. The node is kept, because it may be a member. */
   nodeFailed(id: NodeId, { code, message, values }: PlainError): void {
     this.#rejectAdd.get(id)?.(new GraftError(code, message, values));
   }
