@@ -18,6 +18,8 @@ import { chunkOfAtLeast, createSegment, FILL_BYTES_MAX, type SegmentFile, segmen
 /** A snapshot after 64 MiB of entries frees this many segments. */
 const SPARES_MAX = 8;
 
+const PROBE_BYTES = 16 * 1024;
+
 export class SpareSegments {
   readonly #fileSystem: FileSystem;
   readonly #folder: string;
@@ -31,6 +33,8 @@ export class SpareSegments {
   #removing: Promise<void> = Promise.resolve();
   #chunkBytes = FILL_BYTES_MAX;
   #full = false;
+  /** No write of the log may follow a failed probe, so only another probe can tell that there is space again. */
+  #hasProbeFailed = false;
   #failure: unknown = null;
 
   /** `sizeMax` is the largest regular segment size. A segment created for one very large batch can exceed it. */
@@ -65,20 +69,19 @@ export class SpareSegments {
   /** Creates a spare of `size` bytes in the background, unless a spare exists. */
   prepare(size: number): void {
     if (this.#making !== null) return;
-    if (this.#spares.length > 0) {
-      this.#full = false; // The next write shows whether the disk is still full.
-      return;
-    }
-    this.#making = this.#create(size).then(
-      (spare) => {
-        this.#making = null;
-        this.offer(spare);
-      },
-      (error: unknown) => {
-        this.#making = null;
-        if (!isGraftError(error)) this.#failure = error;
-      },
-    );
+    if (this.#spares.length === 0) this.#make(size, (spare) => this.offer(spare));
+    else if (this.#full && this.#hasProbeFailed) this.probe();
+    else this.#full = false; // The next write shows whether the disk is still full.
+  }
+
+  /** Creates a small segment in the background and removes it again, to learn whether the disk is full. */
+  probe(): void {
+    if (this.#making !== null) return;
+    this.#hasProbeFailed = true;
+    this.#make(PROBE_BYTES, (segment) => {
+      this.#hasProbeFailed = false;
+      this.#discard(segment);
+    });
   }
 
   /**
@@ -127,7 +130,24 @@ export class SpareSegments {
   #keep(kept: readonly SegmentFile[]): void {
     const surplus = this.#spares.filter((segment) => !kept.includes(segment));
     this.#spares = kept;
-    for (const segment of surplus) this.#removing = this.#removing.then(() => this.#remove(segment));
+    for (const segment of surplus) this.#discard(segment);
+  }
+
+  #discard(segment: SegmentFile): void {
+    this.#removing = this.#removing.then(() => this.#remove(segment));
+  }
+
+  #make(size: number, use: (segment: SegmentFile) => void): void {
+    this.#making = this.#create(size).then(
+      (segment) => {
+        this.#making = null;
+        use(segment);
+      },
+      (error: unknown) => {
+        this.#making = null;
+        if (!isGraftError(error)) this.#failure = error;
+      },
+    );
   }
 
   async #create(size: number): Promise<SegmentFile> {

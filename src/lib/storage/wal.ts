@@ -133,6 +133,10 @@ export class Wal implements Storage {
     if (this.#closing === null && this.#failure === null) this.#spares.prepare(this.#nextSize());
   }
 
+  probeSpace(): void {
+    if (this.#closing === null && this.#failure === null) this.#spares.probe();
+  }
+
   append(batch: StorageBatch, done: (error: Error | null) => void): void {
     if (this.#closing !== null) throw new Error("append: the storage is closed");
     if (this.#inFlight !== null) throw new Error("append: an earlier batch is still being written");

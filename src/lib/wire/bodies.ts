@@ -57,6 +57,8 @@ export function putBody(wire: WireEnvelope, body: Body): void {
         commitIndex: checkedCount(body.commitIndex, "commitIndex"),
         successor: body.successor === undefined ? "" : checkedName(body.successor, "successor"),
         connection: body.connection === undefined ? "" : checkedConnection(body.connection),
+        diskFull: body.isDiskFull === true,
+        commonCommands: body.commonCommands ?? "",
       };
       return;
     case "heartbeatAck":
@@ -75,6 +77,7 @@ export function putBody(wire: WireEnvelope, body: Body): void {
         stateDigest: body.status?.stateDigest ?? "",
         ranWithoutMachine: body.status?.hasRunWithoutMachine === true,
         diskFull: body.status?.isDiskFull === true,
+        commonCommands: body.status?.commonCommands ?? "",
       };
       return;
     case "timeoutNow":
@@ -195,7 +198,8 @@ function voteResponse({
   };
 }
 
-function heartbeat({ round, commitIndex, successor, connection }: Fields<"heartbeat">): Heartbeat | DecodeProblem {
+function heartbeat(fields: Fields<"heartbeat">): Heartbeat | DecodeProblem {
+  const { round, commitIndex, successor, connection, commonCommands } = fields;
   if ((successor !== "" && !isName(successor)) || (connection !== "" && !isConnection(connection))) return "outOfRange";
   return {
     type: "heartbeat",
@@ -203,13 +207,15 @@ function heartbeat({ round, commitIndex, successor, connection }: Fields<"heartb
     commitIndex,
     ...(successor === "" ? {} : { successor }),
     ...(connection === "" ? {} : { connection }),
+    ...(fields.diskFull && { isDiskFull: true as const }),
+    ...(commonCommands !== "" && { commonCommands }),
   };
 }
 
 function heartbeatAck(fields: Fields<"heartbeatAck">): HeartbeatAck {
   const { round, verifiedIndex, matchIndex, priority } = fields;
   const ack: HeartbeatAck = { type: "heartbeatAck", round, verifiedIndex, matchIndex, priority };
-  const { featureLevel, leaseMs, appliedIndex, syncMs, commands, memoryPercent, stateDigest } = fields;
+  const { featureLevel, leaseMs, appliedIndex, syncMs, commands, commonCommands, memoryPercent, stateDigest } = fields;
   if (featureLevel === 0) return ack;
   const status = {
     featureLevel,
@@ -218,6 +224,7 @@ function heartbeatAck(fields: Fields<"heartbeatAck">): HeartbeatAck {
     isReplaying: fields.replaying,
     ...(syncMs > 0 && { syncMs }),
     ...(commands !== "" && { commands }),
+    ...(commonCommands !== "" && { commonCommands }),
     ...(memoryPercent > 0 && { memoryPercent }),
     ...(stateDigest !== "" && { stateDigest }),
     ...(fields.ranWithoutMachine && { hasRunWithoutMachine: true as const }),

@@ -8,7 +8,7 @@ export const ENTRIES_MAX = 4096;
 export const BATCH_REQUESTS_MAX = 1024;
 export const MEMBERS_MAX = 128;
 export const TEXT_BYTES_MAX = 1024;
-/** The limit of the command names in a heartbeat acknowledgement. */
+/** The limit of the command names in a heartbeat or its acknowledgement. */
 export const COMMANDS_BYTES_MAX = 2048;
 
 const STATE_DIGEST_BYTES_MAX = 16;
@@ -55,6 +55,7 @@ const repeated = (shape: Shape, counter: number, countMax: number): Bound => ({
 const message = (shape: Shape): Bound => repeated(shape, NO_COUNTER, 0);
 const text = (bytesMax: number): Bound => ({ kind: "text", bytesMax });
 const NAME = text(ID_BYTES_MAX);
+const COMMANDS = text(COMMANDS_BYTES_MAX);
 
 /** A message that has only numbers, flags and bytes. */
 const PLAIN = message(shapeOf({}));
@@ -83,8 +84,8 @@ export const ENVELOPE: Shape = shapeOf({
   18: PLAIN,
   19: PLAIN,
   20: PLAIN,
-  21: message(shapeOf({ 3: NAME, 4: text(CONNECTION_BYTES_MAX) })),
-  22: message(shapeOf({ 9: text(COMMANDS_BYTES_MAX), 12: text(STATE_DIGEST_BYTES_MAX) })),
+  21: message(shapeOf({ 3: NAME, 4: text(CONNECTION_BYTES_MAX), 6: COMMANDS })),
+  22: message(shapeOf({ 9: COMMANDS, 12: text(STATE_DIGEST_BYTES_MAX), 15: COMMANDS })),
   23: PLAIN,
   32: message(shapeOf({ 4: repeated(ENTRY, ENTRIES, ENTRIES_MAX) })),
   33: PLAIN,

@@ -323,6 +323,22 @@ describe("disk space", () => {
     expect(storage.full).toBe(false);
   });
 
+  test("probeSpace finds a full disk although a spare segment exists, and it stays full until there is space", async () => {
+    const disk = new MemoryFileSystem();
+    const storage = await open(disk);
+    const { bytesOnDisk } = storage;
+    const isFullAfter = async (check: "probeSpace" | "recheckSpace"): Promise<boolean> => {
+      storage[check]();
+      await settle();
+      return storage.full;
+    };
+    expect(await isFullAfter("probeSpace")).toBe(false);
+    disk.failOperation = ({ type }) => (type === "create" ? noSpace() : null);
+    expect([await isFullAfter("probeSpace"), await isFullAfter("recheckSpace")]).toEqual([true, true]);
+    disk.failOperation = null;
+    expect([await isFullAfter("recheckSpace"), storage.bytesOnDisk]).toEqual([false, bytesOnDisk]);
+  });
+
   test("the limit of open files counts as a full disk until files can be opened again", async () => {
     for (const code of ["EMFILE", "ENFILE"]) {
       const disk = new MemoryFileSystem();

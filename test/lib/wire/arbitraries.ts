@@ -106,6 +106,8 @@ const freeBody: fc.Arbitrary<Body> = fc.oneof(
       commitIndex: count,
       successor: name,
       connection: fc.stringMatching(/^[!-~]{1,96}$/),
+      isDiskFull: fc.constant(true as const),
+      commonCommands: name,
     },
     { requiredKeys: ["type", "round", "commitIndex"] },
   ),

@@ -169,6 +169,14 @@ test("a heartbeat acknowledgement reports a full disk in protobuf field 14", () 
   expect(codec.decode(fromHex(hex))).toEqual({ ok: true, frame });
 });
 
+test("a heartbeat acknowledgement repeats the common commands in protobuf field 15", () => {
+  const ack = { type: "heartbeatAck", round: 1, verifiedIndex: 0, matchIndex: 0, priority: 0 } as const;
+  const frame = frameOf({ ...ack, status: { ...status, commonCommands: "a" } }, "n2");
+  const hex = `${"00".repeat(32)}${HEAD}${TO_N2}${TERM_300}b2010d08012802302c380b40017a0161`;
+  expect(toHex(codec.encode(frame))).toBe(hex);
+  expect(codec.decode(fromHex(hex))).toEqual({ ok: true, frame });
+});
+
 const clients = createClientCodec();
 const query = fromHex("c0de");
 

@@ -42,6 +42,7 @@ export function observedStorage(storage: Storage, instance: string, checkers: Ch
     append,
     forget: (base) => storage.forget(base),
     recheckSpace: () => storage.recheckSpace(),
+    probeSpace: () => storage.probeSpace(),
     close: () => storage.close(),
   };
 }

@@ -81,6 +81,7 @@ export function sendHeartbeat(turn: Turn, leader: Leader): void {
     commitIndex: state.commitIndex,
     ...(successor === null ? {} : { successor }),
     ...(connection === "" ? {} : { connection }),
+    ...(state.disk.isFull === true && { isDiskFull: true }),
   });
 }
 

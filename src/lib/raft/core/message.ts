@@ -74,6 +74,10 @@ export interface Heartbeat {
   readonly successor?: NodeId;
   /** The NATS server's name for the leader's connection. Absent if the leader does not know it. */
   readonly connection?: string;
+  /** The leader's disk is full, so no entry will show a follower whether its own is (`driver/disk-space.ts`). */
+  readonly isDiskFull?: true;
+  /** The typed commands that all answering members have. The driver adds and reads it, and the core ignores it. */
+  readonly commonCommands?: string;
 }
 
 export interface HeartbeatAck {
@@ -98,6 +102,8 @@ export interface FollowerStatus extends Preferences {
   readonly memoryPercent?: number;
   /** Stands for the follower's typed state before the first outcome. The driver adds it, and the core only keeps it. */
   readonly stateDigest?: string;
+  /** The last `commonCommands` of a heartbeat, unless they equal `commands`. The driver adds it. */
+  readonly commonCommands?: string;
   /** Sent until the first outcome, if a node without the typed state machine has used the follower's data folder. */
   readonly hasRunWithoutMachine?: true;
   /** How long a sync takes on the follower, in whole ms (`extensions/sync-time.ts`). Absent means 0. */

@@ -12,6 +12,9 @@
  *
  * The node checks for space once per heartbeat interval, except while it writes a snapshot, which needs the remaining
  * space. When space is available, the withheld entries are written first.
+ *
+ * A node learns of a full disk from a write that fails, but a full leader sends no entries. So its heartbeats make the
+ * followers test their disks, at the same rate. Otherwise it would give way to a majority that only seems to have space.
  */
 import type { Message } from "../core/message.ts";
 import { positionAt } from "../core/snapshot.ts";
@@ -51,6 +54,7 @@ export class DiskSpace {
   #forgot = false;
   /** The applied index at which a snapshot was last taken to free space. */
   #takenAt: Index = 0;
+  #probedAtMs = Number.NEGATIVE_INFINITY;
   #isStopped = false;
 
   constructor(deps: DiskSpaceDeps, persister: Persister, snapshots: Snapshots, offers: LeadershipOffers) {
@@ -77,6 +81,15 @@ export class DiskSpace {
   shouldDrop({ body }: Message): boolean {
     const needsSpace = body.type === "timeoutNow" || (body.type === "appendEntries" && body.entries.length > 0);
     return needsSpace && this.full;
+  }
+
+  /** Call this with each message that arrives. */
+  hear({ body }: Message): void {
+    if (body.type !== "heartbeat" || body.isDiskFull !== true || this.full) return;
+    const { state, storage, clock } = this.#deps;
+    if (clock.nowMs() - this.#probedAtMs < state.timing.heartbeatMs) return;
+    this.#probedAtMs = clock.nowMs();
+    storage.probeSpace();
   }
 
   forget(base: LogPosition): void {

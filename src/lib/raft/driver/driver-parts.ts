@@ -74,6 +74,7 @@ export interface DriverParts extends DiskParts {
   readonly memory: MemoryGuard | null;
   /** Null unless the user's state machine is a typed one. */
   readonly comparison: StateComparison | null;
+  readonly gate: CommandGate | null;
   readonly leaderChanges: LeaderChangeObserver | null;
   nextRequestId(): number;
 }
@@ -144,6 +145,7 @@ export function createDriverParts(deps: DriverDeps, hooks: DriverHooks): DriverP
     ...parts,
     admission,
     comparison: typed?.comparison ?? null,
+    gate: typed?.gate ?? null,
     persister,
     snapshotRepair,
     slowVotes,

@@ -120,6 +120,8 @@ export class Driver {
   #receive(message: Message): void {
     if (message.body.type === "heartbeat") this.#counters.heartbeats += 1;
     if (this.#parts.diskSpace.shouldDrop(message) || this.#parts.slowVotes.shouldDrop(message)) return;
+    this.#parts.diskSpace.hear(message);
+    this.#parts.gate?.hear(message);
     this.#inbox.push({ type: "receive", message });
   }
 
@@ -246,9 +248,10 @@ export class Driver {
     if (message.body.type === "timeoutNow") this.#updateListener();
     if (message.body.type === "heartbeat") this.#counters.heartbeats += 1;
     this.#deps.tracer?.sent(message);
-    const { handovers, memory, comparison } = this.#parts;
+    const { handovers, memory, comparison, gate } = this.#parts;
     const marked = withFeatureLevel(this.#deps.state, message);
-    const withMemory = memory?.withReport(marked) ?? marked;
+    const withCommands = gate?.withCommonCommands(marked) ?? marked;
+    const withMemory = memory?.withReport(withCommands) ?? withCommands;
     this.#deps.transport.send(handovers.withSafeWaiver(comparison?.withReport(withMemory) ?? withMemory));
   }
 

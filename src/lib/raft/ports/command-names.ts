@@ -24,6 +24,8 @@ export interface CommandNames extends OutcomeMachine, MigratingMachine {
   handlerOf(kind: "command" | "query", call: Uint8Array): string | undefined;
   /** Returns a function that reports whether an announcement contains `name`. */
   matcher(name: string): (announcement: string) => boolean;
+  /** Returns the announcement of those names of this node that all of `announcements` contain too. */
+  commonWith(announcements: readonly string[]): string;
 }
 
 /** Whether the log has produced the machine's state. Until then each node has what its own `initial` has returned. */

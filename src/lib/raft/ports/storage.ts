@@ -75,6 +75,8 @@ export interface Storage {
   readonly full: boolean;
   /** Checks in the background whether there is space again, and updates `full`. */
   recheckSpace(): void;
+  /** Tests in the background whether a new file can be written, and updates `full`. */
+  probeSpace(): void;
   /** The size of the log and the snapshots on disk. */
   readonly bytesOnDisk: number;
   /**

@@ -13,7 +13,7 @@ import { invalidOption, reasonOf } from "../../errors.ts";
 import type { Index, Term } from "../../raft/core/types.ts";
 import type { CommandNames, NamedStateMachine } from "../../raft/ports/command-names.ts";
 import type { OutcomeEntries, OutcomeId, OutcomeRun } from "../../raft/ports/outcomes.ts";
-import { announcementOf, hashOfName } from "./announcement.ts";
+import { announcementOf, commonAnnouncement, hashOfName } from "./announcement.ts";
 import { type Handler, rejected, runMachineCommand, runQuery } from "./calls.ts";
 import type { InputSchema, MachineDefinition } from "./definition.ts";
 import { type CallKind, decodeCall, decodeInUse, encodeMachineResult } from "./format.ts";
@@ -161,6 +161,10 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
   matcher(name: string): (announcement: string) => boolean {
     const hash = this.#hashes.get(name) ?? hashOfName(name);
     return (announcement) => announcement.includes(hash);
+  }
+
+  commonWith(announcements: readonly string[]): string {
+    return commonAnnouncement(this.announcement, announcements);
   }
 
   /** Runs a command that is not in the log. */

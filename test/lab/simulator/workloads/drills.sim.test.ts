@@ -29,7 +29,7 @@ const PROMISES: Readonly<Record<DrillName, string>> = {
   trigger: "the start of a triggered run",
   shardMove: "the move of a shard whose work has returned",
   laggingFollower: "a follower's catching up",
-  fullDisks: " full disks took",
+  fullDisks: " full disks (the leader's ",
   largeWrites: "a queued large write",
   lastingCuts: "settling under lasting cuts",
 };
@@ -58,14 +58,17 @@ test.each(DRILL_NAMES)(
   },
 );
 
-test("with two full disks of three, the leader stays, and reads and locks go on", async () => {
-  let full = 0;
-  for (let seed = SEED; full !== 2; seed++) {
-    const { violations, timed } = await run("fullDisks", 0, seed);
-    expect(violations).toEqual([]);
-    full = Number(/a read with (\d) full disks/.exec(timed)[1]);
-  }
-});
+test.each(["first", "last"])(
+  "with two full disks of three, the leader's %s, it stays, and reads and locks go on",
+  async (order) => {
+    for (let seed = SEED; ; seed++) {
+      const { violations, timed } = await run("fullDisks", 0, seed);
+      expect(violations).toEqual([]);
+      if (timed.includes(`a read with 2 full disks (the leader's ${order})`)) return;
+      expect(seed - SEED).toBeLessThan(100);
+    }
+  },
+);
 
 /** The drills whose time limit depends on the disks. Mutants test that the other two can fail. */
 const TIMED_DRILLS = DRILL_NAMES.filter((name) => name !== "lastingCuts" && name !== "fullDisks");

@@ -264,6 +264,18 @@ describe("when the leader's disk is full", () => {
     expect(rig.sentOf("heartbeatAck").at(-1)?.body.status).toMatchObject({ isDiskFull: true });
   });
 
+  test("a follower tests its disk only while the leader's is full, and at most once per heartbeat interval", async () => {
+    const rig = await follower();
+    const checksAfter = (round: number, flag: { isDiskFull?: true }): number => {
+      rig.receive("n2", 1, { type: "heartbeat", round, commitIndex: 0, ...flag });
+      return rig.storage.spaceChecks;
+    };
+    const full = { isDiskFull: true } as const;
+    expect([checksAfter(2, {}), checksAfter(3, full), checksAfter(4, full)]).toEqual([0, 1, 1]);
+    rig.clock.pass(TIMING.heartbeatMs);
+    expect(checksAfter(5, full)).toBe(2);
+  });
+
   test("a follower whose disk is also full ignores the leader's TimeoutNow", async () => {
     for (const isFull of [true, false]) {
       const rig = await follower();

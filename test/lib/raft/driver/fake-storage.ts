@@ -135,6 +135,10 @@ export class FakeStorage implements Storage {
     write.done(new GraftError("DISK_FULL", "no space left", { reason: "no space left" }));
   }
 
+  probeSpace(): void {
+    this.spaceChecks += 1;
+  }
+
   recheckSpace(): void {
     this.spaceChecks += 1;
   }

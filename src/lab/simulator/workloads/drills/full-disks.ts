@@ -28,8 +28,21 @@ export async function fullDisks(drill: Drill): Promise<void> {
   const hasLeft = (): boolean => cluster.term !== term || !leader.isLeader;
   const withSpace = rng.below(Math.floor(cluster.voters().length / 2) + 1);
   const followers = rng.shuffled(drill.followers).slice(withSpace);
-  await fill(drill, followers, firstWriter, hasLeft);
-  await fill(drill, [leader], secondWriter, hasLeft);
+  // The followers need a heartbeat, a test of the disk and two more heartbeats before the leader's patience ends.
+  const noticeMs = 3 * steps.writeMs + 4 * heartbeatRoundMs(drill);
+  const isLeaderFirst = rng.below(2) === 0 && noticeMs < site.timing.electionTimeoutMaxMs;
+  const order = isLeaderFirst ? "first" : "last";
+  if (isLeaderFirst) {
+    await fill(drill, [leader], firstWriter, hasLeft);
+    await drill.sleep(steps.writeMs);
+    // No entry reaches the followers any more, so only the leader's heartbeats can make them notice.
+    for (const node of followers) fillDisk(node);
+  } else {
+    await fill(drill, followers, firstWriter, hasLeft);
+    await drill.sleep(heartbeatRoundMs(drill));
+    await fill(drill, [leader], secondWriter, hasLeft);
+  }
+  await drill.sleep(heartbeatRoundMs(drill));
 
   // While a majority still had space, the leader may have begun to hand over to a higher priority.
   const role = leader.state?.role;
@@ -39,7 +52,8 @@ export async function fullDisks(drill: Drill): Promise<void> {
       if (hasLeft()) throw new Error(`${leader.id} has given up leadership although no majority has space`);
       if (lock.isLost()) throw new Error("a lock was lost while disks were full");
       const isRead = drill.track(holder.graft.kv.get(drill.name));
-      await drill.within(`a read with ${followers.length + 1} full disks`, { "the read": steps.readMs }, isRead);
+      const what = `a read with ${followers.length + 1} full disks (the leader's ${order})`;
+      await drill.within(what, { "the read": steps.readMs }, isRead);
     }
     for (const node of followers) mendDisk(node);
     await drill.until("the hand-over to a majority that has space", () => (cluster.leader ?? leader) !== leader);
@@ -48,17 +62,22 @@ export async function fullDisks(drill: Drill): Promise<void> {
   await drill.until("a write after space was freed", drill.track(holder.graft.kv.put(drill.name, "")));
 }
 
-/** Resolves when the nodes know that their disks are full, and a heartbeat round has passed since. */
+function fillDisk({ files }: SimulatedNode): void {
+  files.failOperation = ({ path, data }) => (data === undefined ? null : writeError({ full: true }, path, data));
+}
+
+/** Resolves when the nodes know that their disks are full. */
 async function fill(
   drill: Drill,
   nodes: readonly SimulatedNode[],
   { graft }: DrillClient,
   isCalledOff: () => boolean,
 ): Promise<void> {
-  for (const { files } of nodes)
-    files.failOperation = ({ path, data }) => (data === undefined ? null : writeError({ full: true }, path, data));
+  for (const node of nodes) fillDisk(node);
   // A node learns it from a write that fails. The client may be refused, or wait until there is space.
   graft.kv.put(drill.name, "").catch(() => {});
   await drill.until("a failed write", () => isCalledOff() || nodes.every(({ state }) => state?.disk.isFull));
-  await drill.sleep(drill.timerMs(drill.site.timing.heartbeatMs) + drill.steps.roundTripMs);
 }
+
+const heartbeatRoundMs = (drill: Drill): number =>
+  drill.timerMs(drill.site.timing.heartbeatMs) + drill.steps.roundTripMs;

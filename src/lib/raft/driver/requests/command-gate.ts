@@ -6,10 +6,15 @@
  *
  * From then on a member applies an outcome without knowing its command. But a new command may leave a state that the
  * old handlers misread, and any member may lead next. So a command is refused while a member that answers has announced
- * a typed machine without it. A member that is down blocks nothing, and a new leader waits only for a majority.
+ * a typed machine without it. A member that is down blocks nothing.
+ *
+ * A new leader waits only for the announcements of a majority, so that a failover takes no longer. For the others it
+ * relies on the *common commands*: those that all answering members had when a leader last knew them all. Heartbeats
+ * carry them, and each node keeps the last in memory. A leader that has heard none since its start uses its followers'.
  */
 import { quorumContactMs } from "../../core/leader.ts";
 import { downAfterMs } from "../../core/membership.ts";
+import type { Message } from "../../core/message.ts";
 import type { Progress } from "../../core/progress.ts";
 import { type Leader, quorumProgress, type ServerState } from "../../core/state.ts";
 import { type ClientResponse, failureResponse } from "../../ports/client-listener.ts";
@@ -37,6 +42,8 @@ interface GateDeps {
 
 export class CommandGate {
   readonly #deps: GateDeps;
+  /** The common commands that this node has last heard or sent. */
+  #common: string | null = null;
 
   constructor(deps: GateDeps) {
     this.#deps = deps;
@@ -71,9 +78,29 @@ export class CommandGate {
     return quorumProgress(this.#deps.state, leader, 1, ({ status }) => (status === undefined ? 0 : 1)) === 1;
   }
 
+  /** Call this with each message that arrives. */
+  hear({ term, body }: Message): void {
+    if (body.type === "heartbeat" && term >= this.#deps.state.term) this.#common = body.commonCommands ?? this.#common;
+  }
+
+  /** Adds the common commands to a heartbeat or its acknowledgement. */
+  withCommonCommands(message: Message): Message {
+    const { state, names } = this.#deps;
+    const { body } = message;
+    if (body.type === "heartbeat" && state.role.name === "leader") {
+      const answering = this.#answering(state.role);
+      if (answering.some(isUnheard)) return message;
+      this.#common = names.commonWith(answering.filter(hasMachine).map(announcementOf));
+      return { ...message, body: { ...body, commonCommands: this.#common } };
+    }
+    if (body.type !== "heartbeatAck" || body.status === undefined) return message;
+    if (this.#common === null || this.#common === names.announcement) return message;
+    return { ...message, body: { ...body, status: { ...body.status, commonCommands: this.#common } } };
+  }
+
   /** Returns the response that refuses a client's command, or null if the command may wait for its trial. */
   refusal(bytes: Uint8Array): ClientResponse | null {
-    const { state, clock, names } = this.#deps;
+    const { state, names } = this.#deps;
     const call = names.nameOf(bytes);
     if ("problem" in call) return failureResponse("INVALID_REQUEST", call.problem);
     const isIn = names.matcher(call.name);
@@ -81,23 +108,35 @@ export class CommandGate {
     // An earlier leader may have executed the command.
     if (leader.name !== "leader" || state.appliedIndex < leader.firstIndex)
       return isIn(names.announcement) ? null : NOT_READY;
-    // Silence is measured against the answers of the majority. After a long handler, all members would seem to be down.
-    const isAnswering = ({ answeredMs }: Progress): boolean =>
-      quorumContactMs(state, leader, clock.nowMs()) - answeredMs <= downAfterMs(state);
     const ids = isIn(names.announcement) ? [] : [state.self.id];
-    // Learners count too, because they become voters.
-    for (const progress of leader.progress.values())
-      if (hasMachine(progress) && !isIn(announcementOf(progress)) && isAnswering(progress))
-        ids.push(progress.member.id);
+    for (const progress of this.#answering(leader)) {
+      // Until a majority has answered, the command waits, and `lateRefusal` decides.
+      const mayLack = isUnheard(progress)
+        ? this.hasAnnouncements(leader) && !this.#lastCommon(leader).every(isIn)
+        : hasMachine(progress) && !isIn(announcementOf(progress));
+      if (mayLack) ids.push(progress.member.id);
+    }
     return ids.length === 0 ? null : notAnnounced(call.name, ids);
   }
 
   /** Repeats `refusal` just before the trial, because announcements may have arrived since. */
   lateRefusal(leader: Leader, bytes: Uint8Array): ClientResponse | null {
-    for (const progress of leader.progress.values())
-      if (hasMachine(progress) && announcementOf(progress) !== this.#deps.names.announcement)
-        return this.refusal(bytes);
-    return null;
+    const mayDiffer = (progress: Progress): boolean =>
+      isUnheard(progress) || (hasMachine(progress) && announcementOf(progress) !== this.#deps.names.announcement);
+    return this.#answering(leader).some(mayDiffer) ? this.refusal(bytes) : null;
+  }
+
+  /** The members that do not count as down. Learners are among them, because they become voters. */
+  #answering(leader: Leader): Progress[] {
+    const { state, clock } = this.#deps;
+    // Silence is measured against the answers of the majority. After a long handler, all members would seem to be down.
+    const sinceMs = quorumContactMs(state, leader, clock.nowMs()) - downAfterMs(state);
+    return [...leader.progress.values()].filter(({ answeredMs }) => answeredMs >= sinceMs);
+  }
+
+  #lastCommon(leader: Leader): string[] {
+    if (this.#common !== null) return [this.#common];
+    return [...leader.progress.values()].flatMap(({ status }) => status?.commonCommands ?? []);
   }
 
   /** A leader logged commands only once all members had a typed state machine. */
@@ -107,6 +146,8 @@ export class CommandGate {
     return [...leader.progress.values()].filter((progress) => !hasMachine(progress));
   }
 }
+
+const isUnheard = ({ status }: Progress): boolean => status === undefined;
 
 const announcementOf = ({ status }: Progress): string => status?.commands ?? "";
 

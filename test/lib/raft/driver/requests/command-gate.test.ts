@@ -9,7 +9,7 @@ import { announcementOf } from "../../../../../src/lib/store/machine/announcemen
 import { defineMachine } from "../../../../../src/lib/store/machine/definition.ts";
 import { TypedMachine } from "../../../../../src/lib/store/machine/typed-machine.ts";
 import { createClientCodec } from "../../../../../src/lib/wire/listener-codec.ts";
-import { candidate, follower, member, type Rig, type RigOptions, readyLeader, TIMING } from "../rig.ts";
+import { candidate, follower, heartbeat, member, type Rig, type RigOptions, readyLeader, TIMING } from "../rig.ts";
 
 const OLD = ["add"];
 const NEW = ["add", "take"];
@@ -29,7 +29,7 @@ function commitAll(rig: Rig): void {
   do {
     do rig.clock.settle();
     while (rig.storage.sync());
-    rig.acknowledge("n2", 1, lastPosition(rig.state.log).index);
+    rig.acknowledge("n2", rig.state.term, lastPosition(rig.state.log).index);
   } while (rig.state.commitIndex < lastPosition(rig.state.log).index);
 }
 
@@ -141,6 +141,69 @@ describe("a command that was newly added to the state machine", () => {
     announce(rig, "n2", names);
     commitAll(rig);
     expect(answers).toMatchObject([expected]);
+  });
+});
+
+describe("at a change of leader", () => {
+  const commonOf = (rig: Rig): string | undefined => rig.sentOf("heartbeat").at(-1)?.body.commonCommands;
+
+  /** Returns a leader that has heard one heartbeat of each earlier leader, with these common commands or none. */
+  async function successor(...heard: (readonly string[] | null)[]): Promise<Rig> {
+    const rig = await follower({ ...options(), announcedByAll: () => announcementOf(OLD) });
+    for (const names of heard) {
+      const body = { ...heartbeat(1), ...(names && { commonCommands: announcementOf(names) }) };
+      rig.receive("n2", rig.state.term + 1, body);
+      rig.sync();
+    }
+    rig.receive("n2", rig.state.term, { type: "timeoutNow" });
+    rig.sync();
+    rig.grant("n2", rig.state.term);
+    commitAll(rig);
+    return rig;
+  }
+
+  test("heartbeats carry the commands that all answering members have, once the leader knows them", async () => {
+    const rig = await startedLeader();
+    silenceOfN3(rig, 2 * TIMING.heartbeatMs);
+    expect(commonOf(rig)).toBeUndefined();
+    announce(rig, "n3", OLD);
+    silenceOfN3(rig, TIMING.heartbeatMs);
+    expect(commonOf(rig)).toBe(announcementOf(OLD));
+    silenceOfN3(rig, 2 * downAfterMs(rig.state));
+    expect(commonOf(rig)).toBe(announcementOf(NEW));
+  });
+
+  test.each([
+    ["one change", [OLD]],
+    ["two changes in quick succession", [OLD, null]],
+  ])("a command that a member lacked stays refused after %s, and the others run at once", async (_, heard) => {
+    const rig = await successor(...heard);
+    const early = send(rig, "take");
+    announce(rig, "n2", NEW);
+    expect([call(rig, "add"), early]).toMatchObject([OK, [notEnabled("take", "n3")]]);
+    expect(call(rig, "take")).toMatchObject(notEnabled("take", "n3"));
+    announce(rig, "n3", NEW);
+    expect(call(rig, "take")).toMatchObject(OK);
+  });
+
+  test("such a command runs once the member counts as down", async () => {
+    const rig = await successor(OLD);
+    silenceOfN3(rig, 2 * downAfterMs(rig.state));
+    expect(call(rig, "take")).toMatchObject(OK);
+  });
+
+  test("a command whose rollout has ended waits only for a majority", async () => {
+    const rig = await successor(OLD, NEW);
+    announce(rig, "n2", NEW);
+    expect(call(rig, "take")).toMatchObject(OK);
+  });
+
+  test("a leader that has just started learns the common commands from a follower", async () => {
+    const other = await follower(options());
+    other.receive("n2", 1, { ...heartbeat(2), commonCommands: announcementOf(OLD) });
+    const rig = await successor();
+    rig.report("n2", other.sentOf("heartbeatAck").at(-1)?.body.status);
+    expect([call(rig, "add"), call(rig, "take")]).toMatchObject([OK, notEnabled("take", "n3")]);
   });
 });
 
