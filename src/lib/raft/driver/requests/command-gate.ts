@@ -103,11 +103,29 @@ export class CommandGate {
     const { state, names } = this.#deps;
     const call = names.nameOf(bytes);
     if ("problem" in call) return failureResponse("INVALID_REQUEST", call.problem);
-    const isIn = names.matcher(call.name);
     const { role: leader } = state;
     // An earlier leader may have executed the command.
     if (leader.name !== "leader" || state.appliedIndex < leader.firstIndex)
-      return isIn(names.announcement) ? null : NOT_READY;
+      return names.matcher(call.name)(names.announcement) ? null : NOT_READY;
+    return this.#refusalOf(leader, call.name);
+  }
+
+  /**
+   * Checks again just before the trial, because announcements may have arrived since. The state machine has applied the
+   * leader's first entry by then, even if the core has not been told yet.
+   */
+  lateRefusal(leader: Leader, bytes: Uint8Array): ClientResponse | null {
+    const { names } = this.#deps;
+    const mayDiffer = (progress: Progress): boolean =>
+      isUnheard(progress) || (hasMachine(progress) && announcementOf(progress) !== names.announcement);
+    if (!this.#answering(leader).some(mayDiffer)) return null;
+    const call = names.nameOf(bytes);
+    return "name" in call ? this.#refusalOf(leader, call.name) : null;
+  }
+
+  #refusalOf(leader: Leader, command: string): ClientResponse | null {
+    const { state, names } = this.#deps;
+    const isIn = names.matcher(command);
     const ids = isIn(names.announcement) ? [] : [state.self.id];
     for (const progress of this.#answering(leader)) {
       // Until a majority has answered, the command waits, and `lateRefusal` decides.
@@ -116,14 +134,7 @@ export class CommandGate {
         : hasMachine(progress) && !isIn(announcementOf(progress));
       if (mayLack) ids.push(progress.member.id);
     }
-    return ids.length === 0 ? null : notAnnounced(call.name, ids);
-  }
-
-  /** Repeats `refusal` just before the trial, because announcements may have arrived since. */
-  lateRefusal(leader: Leader, bytes: Uint8Array): ClientResponse | null {
-    const mayDiffer = (progress: Progress): boolean =>
-      isUnheard(progress) || (hasMachine(progress) && announcementOf(progress) !== this.#deps.names.announcement);
-    return this.#answering(leader).some(mayDiffer) ? this.refusal(bytes) : null;
+    return ids.length === 0 ? null : notAnnounced(command, ids);
   }
 
   /** The members that do not count as down. Learners are among them, because they become voters. */

@@ -186,7 +186,20 @@ describe("at a change of leader", () => {
     expect(call(rig, "take")).toMatchObject(OK);
   });
 
-  test("such a command runs once the member counts as down", async () => {
+  test("a command that has waited for the election is checked even in the turn of the first commit", async () => {
+    const rig = await startedLeader();
+    rig.receive("n2", 2, { ...heartbeat(1), commonCommands: announcementOf(OLD) });
+    rig.sync();
+    rig.receive("n2", 2, { type: "timeoutNow" });
+    const answers = send(rig, "take");
+    rig.sync();
+    rig.grant("n2", 3);
+    announce(rig, "n2", NEW);
+    commitAll(rig);
+    expect(answers).toMatchObject([notEnabled("take", "n3")]);
+  });
+
+  test("a command that a member lacked runs once that member counts as down", async () => {
     const rig = await successor(OLD);
     silenceOfN3(rig, 2 * downAfterMs(rig.state));
     expect(call(rig, "take")).toMatchObject(OK);
