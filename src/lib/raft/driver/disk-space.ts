@@ -14,7 +14,7 @@
  * space. When space is available, the withheld entries are written first.
  *
  * A node learns of a full disk from a write that fails, but a full leader sends no entries. So its heartbeats make the
- * followers test their disks, at the same rate. Otherwise it would give way to a majority that only seems to have space.
+ * followers test their disks, at the same rate. Otherwise it would give way to a majority without space.
  */
 import type { Message } from "../core/message.ts";
 import { positionAt } from "../core/snapshot.ts";
