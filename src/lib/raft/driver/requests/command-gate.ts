@@ -126,15 +126,15 @@ export class CommandGate {
   #refusalOf(leader: Leader, command: string): ClientResponse | null {
     const { state, names } = this.#deps;
     const isIn = names.matcher(command);
+    const answering = this.#answering(leader);
     const ids = isIn(names.announcement) ? [] : [state.self.id];
-    for (const progress of this.#answering(leader)) {
-      // Until a majority has answered, the command waits, and `lateRefusal` decides.
-      const mayLack = isUnheard(progress)
-        ? this.hasAnnouncements(leader) && !this.#lastCommon(leader).every(isIn)
-        : hasMachine(progress) && !isIn(announcementOf(progress));
-      if (mayLack) ids.push(progress.member.id);
-    }
-    return ids.length === 0 ? null : notAnnounced(command, ids);
+    for (const progress of answering)
+      if (hasMachine(progress) && !isIn(announcementOf(progress))) ids.push(progress.member.id);
+    if (ids.length > 0) return notAnnounced(command, ids);
+    // Until a majority has answered, the command waits, and `lateRefusal` decides.
+    if (!answering.some(isUnheard) || !this.hasAnnouncements(leader)) return null;
+    // The common commands may be outdated, so they can delay a command, but never make it fail.
+    return this.#lastCommon(leader).every(isIn) ? null : NOT_READY;
   }
 
   /** The members that do not count as down. Learners are among them, because they become voters. */

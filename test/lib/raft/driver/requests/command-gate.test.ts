@@ -145,6 +145,7 @@ describe("a command that was newly added to the state machine", () => {
 });
 
 describe("at a change of leader", () => {
+  const TRY_AGAIN = { code: "NOT_LEADER", mayHaveExecuted: false };
   const commonOf = (rig: Rig): string | undefined => rig.sentOf("heartbeat").at(-1)?.body.commonCommands;
 
   /** Returns a leader that has heard one heartbeat of each earlier leader, with these common commands or none. */
@@ -176,11 +177,13 @@ describe("at a change of leader", () => {
   test.each([
     ["one change", [OLD]],
     ["two changes in quick succession", [OLD, null]],
-  ])("a command that a member lacked stays refused after %s, and the others run at once", async (_, heard) => {
+  ])("a command that a member lacked does not run after %s, and the others run at once", async (_, heard) => {
     const rig = await successor(...heard);
     const early = send(rig, "take");
     announce(rig, "n2", NEW);
-    expect([call(rig, "add"), early]).toMatchObject([OK, [notEnabled("take", "n3")]]);
+    expect([call(rig, "add"), early]).toMatchObject([OK, [TRY_AGAIN]]);
+    expect(call(rig, "take")).toMatchObject(TRY_AGAIN);
+    announce(rig, "n3", OLD);
     expect(call(rig, "take")).toMatchObject(notEnabled("take", "n3"));
     announce(rig, "n3", NEW);
     expect(call(rig, "take")).toMatchObject(OK);
@@ -196,7 +199,7 @@ describe("at a change of leader", () => {
     rig.grant("n2", 3);
     announce(rig, "n2", NEW);
     commitAll(rig);
-    expect(answers).toMatchObject([notEnabled("take", "n3")]);
+    expect(answers).toMatchObject([TRY_AGAIN]);
   });
 
   test("a command that a member lacked runs once that member counts as down", async () => {
@@ -216,7 +219,7 @@ describe("at a change of leader", () => {
     other.receive("n2", 1, { ...heartbeat(2), commonCommands: announcementOf(OLD) });
     const rig = await successor();
     rig.report("n2", other.sentOf("heartbeatAck").at(-1)?.body.status);
-    expect([call(rig, "add"), call(rig, "take")]).toMatchObject([OK, notEnabled("take", "n3")]);
+    expect([call(rig, "add"), call(rig, "take")]).toMatchObject([OK, TRY_AGAIN]);
   });
 });
 
