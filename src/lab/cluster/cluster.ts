@@ -310,7 +310,8 @@ export class Cluster {
    * Adds a node with an empty folder and the next unused id. Resolves to that id once the node votes. In a cluster
    * with sites, the node joins `site`, or else the first of the sites that have the fewest nodes.
    * @throws GraftError CHANGE_UNDER_WAY, TIMED_OUT (no leader) or INVALID_OPTION (99 nodes already, or an unknown
-   * site) if nothing was changed; UNCERTAIN if the node runs and may still become a voter
+   * site) if nothing was changed; UNCERTAIN if the node runs and may still become a voter; the node's own error if it
+   * stops for good
    * @example const id = await cluster.add(); // "n4"
    */
   async add(options?: { readonly site?: string }): Promise<NodeId> {
@@ -633,9 +634,10 @@ export class Cluster {
     this.#leaders.forget(node);
     this.#lastCauses.delete(node);
     this.#emit({ type: "nodeStopped", node, error: error && this.#handlerStacks.withStack(error) });
-    if (error !== null) this.#membership.nodeFailed(node, error);
     // A node that a fault keeps down is restarted when the fault ends, and not by the monitor.
     this.#monitor.ended(node, error, this.#faults.holdsDown(node) ? { ...end, how: "terminated" } : end);
+    const returns = end.how === "died" || this.#faults.bringsBack(node);
+    if (error !== null && !returns) this.#membership.nodeFailed(node, error);
     this.#abandonUnanswerableCalls();
   }
 

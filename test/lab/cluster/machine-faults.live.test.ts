@@ -102,3 +102,28 @@ export const createStateMachine = () => ({
   await cluster.remove("n2");
   expect(cluster.nodeIds).toEqual(["n1"]);
 });
+
+test("add outlasts a fault that stops the new node for a while", async () => {
+  const errors: unknown[] = [];
+  let injected: Promise<unknown> | undefined;
+  const cluster = await startCluster({
+    size: 3,
+    timing: STEADY,
+    logLevel: "silent",
+    onEvent(event) {
+      if (event.type === "nodeStopped" && event.node === "n4") errors.push(event.error);
+      if (event.type === "nodeStarted" && event.node === "n4")
+        injected ??= cluster.inject({ type: "disk", nodes: ["n4"], how: { type: "failsFsync" } });
+    },
+  });
+  onTestFinished(() => cluster.close());
+  await settledLeader(cluster);
+  const added = cluster.add();
+  await expect.poll(() => injected !== undefined).toBe(true);
+  await injected;
+  // The node may be a voter already, and then needs a write to meet the fault.
+  await (await cluster.connect()).kv.put("a", "1");
+  await expect.poll(() => errors).toEqual([expect.objectContaining({ code: "STORAGE_FAILED" })]);
+  await cluster.heal();
+  expect(await added).toBe("n4");
+});

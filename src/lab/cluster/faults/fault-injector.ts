@@ -81,6 +81,11 @@ export class FaultInjector {
     return this.#outages.holdsDown(id);
   }
 
+  /** Returns whether the node, if it stops now, is started again when an active fault ends. */
+  bringsBack(id: NodeId): boolean {
+    return this.#outages.bringsBack(id);
+  }
+
   async inject(given: Fault<NodeId>, options: InjectOptions): Promise<void> {
     const checked = checkedFaultOptions(options);
     const { force } = checked;

@@ -5,7 +5,7 @@
 import { GraftError } from "../../../lib/errors.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { Fault } from "../../faults/fault.ts";
-import { isOfNode, nodesOf, type TypeIn, takesDown } from "../../faults/kinds-of-fault.ts";
+import { isOfNode, mayTakeDown, nodesOf, preventsStart, type TypeIn, takesDown } from "../../faults/kinds-of-fault.ts";
 import { allOrFirstError } from "../all.ts";
 import type { FaultList } from "./fault-list.ts";
 import type { FaultyCluster } from "./faulty-cluster.ts";
@@ -35,6 +35,13 @@ export class NodeOutages {
   /** Returns whether an active fault keeps the node down. */
   holdsDown(id: NodeId): boolean {
     return this.#list.listed.some(({ fault }) => takesDown(fault) && nodesOf(fault).includes(id));
+  }
+
+  /** Returns whether the node, if it stops now, is started again when an active fault ends. */
+  bringsBack(id: NodeId): boolean {
+    return this.#list.listed.some(
+      ({ fault }) => (mayTakeDown(fault) && isOfNode(fault, id)) || preventsStart(fault, id),
+    );
   }
 
   takeDown(nodes: readonly NodeId[], type: Outage): Promise<void> {
