@@ -44,11 +44,12 @@ export class ScenarioNames {
     if (operation.type === "delete" || operation.type === "cas") return operation;
     if (operation.type === "transfer") return { ...operation, node: idOf(operation.node) };
     const node = this.node(operation.node, view);
+    if (operation.type === "replace") this.#sites.checkPlaced(node, view);
     const site = operation.type === "add" ? this.#sites.place(node, view) : undefined;
     return { ...operation, node, ...(site !== undefined && { site }) };
   }
 
-  /** Replaces the node names in the fault with ids. @throws UnsupportedAction if a name is on two sides */
+  /** Replaces the node names in the fault with ids. @throws UnsupportedAction if it cannot be injected as written */
   inFault(named: ScenarioFault<NodeName>, view: ClusterView, clients: readonly string[]): ScenarioFault<string> {
     // A node that has not been added yet can be partitioned off, but no other fault applies to it.
     const roster = rosterOf(named.type === "partition" ? view : withoutReserve(view));
@@ -58,7 +59,11 @@ export class ScenarioNames {
       return ids;
     };
     const fault = resolvedFault(named, (name) => this.node(name, view), idsOf, this.#sites.placesIn(view, clients));
-    const twice = fault.type === "partition" && fault.holds ? onTwoSides(fault.sides) : undefined;
+    if (fault.type === "restart") for (const id of fault.nodes) this.#sites.checkPlaced(id, view);
+    if (fault.type !== "partition" || !fault.holds) return fault;
+    if (fault.sides.filter((side) => side.length > 0).length < 2)
+      throw new UnsupportedAction("nothing is left on the other side of the partition");
+    const twice = onTwoSides(fault.sides);
     if (twice !== undefined) throw new UnsupportedAction(`${twice} is on two sides of the partition`);
     return fault;
   }

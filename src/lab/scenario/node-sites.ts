@@ -1,6 +1,6 @@
 /** Where the nodes of a scenario stand. A further node gets its site when it is added. */
 import { emptiestSite, nodeSitesOf, type Places, siteNamesOf } from "../faults/sites.ts";
-import type { ClusterView } from "./backend.ts";
+import { type ClusterView, UnsupportedAction } from "./backend.ts";
 import type { Scenario } from "./language/syntax.ts";
 
 export class NodeSites {
@@ -26,10 +26,19 @@ export class NodeSites {
     return site;
   }
 
+  /** @throws UnsupportedAction for a node that would start without a site */
+  checkPlaced(id: string, view: ClusterView): void {
+    if (!this.#hasPlace(id, view)) throw new UnsupportedAction(`${id} has no site yet, so add it first`);
+  }
+
   /** Leaves out the nodes that are still to get a site, so that a partition treats them like that site. */
   placesIn(view: ClusterView, clients: readonly string[]): Places {
-    const ids = this.#ids.filter((id) => this.#sites.length === 0 || this.#siteOf.has(id) || !isReserve(id, view));
+    const ids = this.#ids.filter((id) => this.#hasPlace(id, view));
     return { sites: this.#sites, nodeSites: new Map(ids.map((id) => [id, this.#siteOf.get(id) ?? null])), clients };
+  }
+
+  #hasPlace(id: string, view: ClusterView): boolean {
+    return this.#sites.length === 0 || this.#siteOf.has(id) || !isReserve(id, view);
   }
 }
 

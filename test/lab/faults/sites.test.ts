@@ -160,6 +160,15 @@ describe("a scenario", () => {
     expect(await failureOf(`${start}\npartition eu | eu`)).toMatchObject({ type: "refused" });
   });
 
+  test.each([
+    ["partition eu us asia", "nothing is left on the other side"],
+    ["restart n4\nadd n4", "n4 has no site yet"],
+    ["replace n4\nadd n4", "n4 has no site yet"],
+  ])("refuses `%s`", async (lines, reason) => {
+    const failure = await failureOf(`${CLUSTER}\nwait leader\n${lines}`);
+    expect(JSON.stringify(failure)).toContain(reason);
+  });
+
   test("adds a node to the site that a removal has emptied, and an earlier partition of that site takes it in", async () => {
     const start = `${CLUSTER}, priority n1 5\nwait leader = n1 within 1m\nremove n3`;
     expect(await failureOf(`${start}\npartition asia | eu\nadd n4 fails`)).toBeNull();
