@@ -6,7 +6,7 @@ import { type TimingSetting, usedHeartbeatMs } from "./conditions.ts";
 import { LockHolder, outlastsSplitVote } from "./holder.ts";
 import type { MeasuredCluster, TimingTask } from "./measured-cluster.ts";
 import { atShare } from "./percentile.ts";
-import { hardestStateOf, leaderSiteOf, survivesLossOf } from "./site-plan.ts";
+import { hardestStateOf, leaderSiteOf, nodesIn, survivesLossOf } from "./site-plan.ts";
 import { type LeaderFailure, runTrial, settleWithLeaderIn, TrialTimeout } from "./trial.ts";
 import { type Watched, watchLeader } from "./watch.ts";
 
@@ -71,9 +71,9 @@ export async function measureTiming(
   const { layout } = task.conditions;
   const losesSite = layout !== undefined && survivesLossOf(layout, leaderSiteOf(layout));
   const phases = losesSite ? 4 : 3;
-  const watched = figuresOf(
-    await watchAll(cluster, task, (ms) => onProgress(Math.min(1, ms / task.durationMs) / phases)),
-  );
+  const states = await watchAll(cluster, task, (ms) => onProgress(Math.min(1, ms / task.durationMs) / phases));
+  const watched = figuresOf(states);
+  if (states.hasNoFarLeader) flaws.add("failover");
   if (watched.falseElections > 0) flaws.add("elections");
   if (watched.leaseShare < 1) flaws.add("lease");
   if (!outlastsSplitVote(setting, task.conditions)) flaws.add("lock");
@@ -117,14 +117,16 @@ const patienceMsOf = ({ setting }: TimingTask): number =>
 
 /**
  * Gives a new leader the time to take its lease, and a client the time to renew its own. With sites, the leader then
- * stands in `site`, or in the first one.
+ * stands in `site`, or in the first one. Returns false if there is no leader then, or none in the given `site`.
  */
 async function rest({ trials }: MeasuredCluster, task: TimingTask, site?: string): Promise<boolean> {
   const { setting, conditions } = task;
   const patienceMs = patienceMsOf(task);
   if ((await settleWithLeaderIn(trials, { patienceMs, needsLease: false }, site)) === null) return false;
   await trials.time.pass(setting.electionTimeoutMinMs + conditions.rttMs + setting.heartbeatMs);
-  return (await trials.settle(patienceMs)) !== null;
+  const leader = await trials.settle(patienceMs);
+  if (leader === null || trials.sites === undefined || site === undefined) return leader !== null;
+  return nodesIn(trials.sites.layout, site).includes(leader.node);
 }
 
 /** Returns the time until another node led, or null if none did. */
@@ -159,6 +161,8 @@ async function idleMessageRate(cluster: MeasuredCluster, forMs: number): Promise
 interface WatchedStates extends Watched {
   /** The time for which each state was watched at least. */
   readonly eachStateMs: number;
+  /** No leader has stayed in office in the site that is farthest from a majority, so that state was not watched. */
+  readonly hasNoFarLeader?: boolean;
 }
 
 /** A cluster with sites spends the first half of the time in its hardest state, which it must bear too. */
@@ -169,12 +173,16 @@ async function watchAll(
 ): Promise<WatchedStates> {
   const { sites } = cluster.trials;
   const hardest = sites && hardestStateOf(sites.layout);
-  await rest(cluster, task, hardest?.leader);
+  const isInPlace = await rest(cluster, task, hardest?.leader);
   if (!hardest) {
     const watched = await watchLeader(cluster, task, onProgress);
     return { ...watched, eachStateMs: watched.watchedMs };
   }
   const halfMs = Math.floor(task.durationMs / 2);
+  if (!isInPlace) {
+    const watched = await watchLeader(cluster, { ...task, durationMs: halfMs }, onProgress);
+    return { ...watched, eachStateMs: 0, hasNoFarLeader: true };
+  }
   const fault = hardest.lost === null ? null : sites.lossOf(hardest.lost);
   await fault?.do();
   const hard = await watchLeader(cluster, { ...task, durationMs: halfMs }, onProgress);

@@ -66,6 +66,13 @@ test("a timing is rejected if the lease lapses only for a leader in the far site
   expect(result).toMatchObject({ flaws: ["lease"], falseElectionsPerDayMax: Math.ceil((2.9957 * 86_400) / 10) });
 });
 
+test("a timing is rejected if no leader can stay in office in the far site", async () => {
+  const far = clusterOf({ eu: 4, asia: 1 }, { "eu:asia": 2500 });
+  const result = await simulateTiming({ ...far, durationMs: 4000, trials: 1 });
+  expect(result).toMatchObject({ isStable: false, isStableForClients: false, falseElectionsPerDayMax: null });
+  expect(result.flaws).toContain("failover");
+});
+
 test("a timing has no trials of a site's loss if the first site is needed for a majority", async () => {
   const result = await simulateTiming({ ...clusterOf({ eu: 2, us: 1 }, { "eu:us": 80 }), durationMs: 2000, trials: 1 });
   expect(result.isStable).toBe(true);
