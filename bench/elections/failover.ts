@@ -136,7 +136,10 @@ export const failover: Bench = {
   sync: "fdatasync of each batch on every node",
   hasTable: true,
   hasHistogram: FAILOVER_CHART.shows,
-  waitsFor: (cases) => (cases.includes("site-loss") ? "stableLeaderElsewhere" : "stableLeader"),
+  waitsFor: (cases) => {
+    if (cases.includes("site-loss")) return "successorElsewhere";
+    return cases.every((name) => name === "nats-restart") ? "stableLeader" : "successor";
+  },
   refusesSites,
   run: benchFailover,
   caveats: failoverCaveats,

@@ -10,10 +10,10 @@ import { benchText } from "./messages.ts";
 import type { BenchSetting } from "./setting.ts";
 
 /**
- * What each trial of a benchmark waits for: an election, or a leader that stays in office without the old leader, or
- * without its whole site.
+ * What each trial of a benchmark waits for: an election, a leader that stays in office, or one that does so without
+ * the old leader, or without its whole site.
  */
-export type TrialGoal = "election" | "stableLeader" | "stableLeaderElsewhere";
+export type TrialGoal = "election" | "stableLeader" | "successor" | "successorElsewhere";
 
 /** Each obstacle names only the flags that cause it, so the settings that share one get the same sentence. */
 export function obstaclesOf(nodes: number, setting: BenchSetting | undefined, goal?: TrialGoal): UsageProblem[] {
@@ -27,23 +27,25 @@ export function obstaclesOf(nodes: number, setting: BenchSetting | undefined, go
   if (conditions.loss === 1)
     obstacles.push(usageError(benchText("usage.allLost", { flags: flagsAmong(setting, ["loss"]) })).problem);
   const { layout } = conditions;
-  const rttMs = layout ? neededRttMs(layout, goal) : conditions.rttMs;
+  if (goal === "election") return obstacles;
   // At each heartbeat, a leader steps down if the last one that a majority has answered is too old.
   const intervalMs = usedHeartbeatMs({ heartbeatMs, leaseMs });
-  const answeredAgoMs = (Math.floor(rttMs / intervalMs) + 1) * intervalMs;
-  if (goal !== "election" && answeredAgoMs >= maxMs) {
-    const flags = flagsAmong(setting, ["election-timeout", "heartbeat", "rtt"]);
+  const stepsDown = (rttMs: number): boolean => (Math.floor(rttMs / intervalMs) + 1) * intervalMs >= maxMs;
+  const flags = flagsAmong(setting, ["election-timeout", "heartbeat", "rtt"]);
+  if (stepsDown(layout ? quorumRttMs(layout, leaderSiteOf(layout)) : conditions.rttMs))
     obstacles.push(usageError(benchText("usage.noLeader", { flags, maxMs })).problem);
+  else if (layout && goal !== "stableLeader") {
+    const lost = lostNodesOf(layout, goal);
+    if (stepsDown(successorRttMs(layout, lost)))
+      obstacles.push(usageError(benchText("usage.noSuccessor", { flags, maxMs, lost: lost.join(", ") })).problem);
   }
   return obstacles;
 }
 
-/** Returns the longer of the round trips to a majority before and after the fault. */
-function neededRttMs(layout: SiteLayout, goal: TrialGoal): number {
+function lostNodesOf(layout: SiteLayout, goal: TrialGoal): string[] {
   const site = leaderSiteOf(layout);
   const nodes = nodesIn(layout, site);
-  const lost = goal === "stableLeaderElsewhere" && survivesLossOf(layout, site) ? nodes : nodes.slice(0, 1);
-  return Math.max(quorumRttMs(layout, site), successorRttMs(layout, lost));
+  return goal === "successorElsewhere" && survivesLossOf(layout, site) ? nodes : nodes.slice(0, 1);
 }
 
 export type ObstacleText = (language: Language) => string;

@@ -97,7 +97,7 @@ describe("the command line of the benchmarks", () => {
     [["failover", "--election-timeout", "150-300", "--rtt", "0,300"], "--rtt 300, every leader steps down"],
     [
       "failover --sites a=2,b=2,c=1 --rtt a:b=80,a:c=350,b:c=350 --election-timeout 150-300".split(" "),
-      "every leader steps down",
+      "every leader steps down after the loss of n1, n2,",
     ],
     [
       "failover --case crash --sites a=1,b=1,c=1 --rtt a:b=80,a:c=80,b:c=350 --election-timeout 150-300".split(" "),
@@ -142,6 +142,11 @@ describe("the command line of the benchmarks", () => {
     expect(setting.cluster.conditions).toMatchObject({ rttMs: 3, layout: { rttMs: { "a:b": 1, "a:c": 3, "b:c": 2 } } });
     const swept = optionsOf("20,80").sweep.combinations;
     expect(swept.map((one) => one.setting.cluster.conditions.layout.rttMs["b:c"])).toEqual([20, 80]);
+  });
+
+  test("takes a far site that only a successor would need, if no case loses a node", () => {
+    const flags = "--case nats-restart --sites a=2,b=1 --rtt 1200ms";
+    expect(requestOf("failover", ...flags.split(" ")).options.cases).toEqual(["nats-restart"]);
   });
 
   test("takes a far site that only the loss of a site would need, if no case loses one", () => {
