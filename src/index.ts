@@ -54,6 +54,7 @@ export type {
   PausedSchedule,
   ReachedLimit,
   ScheduleFindings,
+  ScheduleOverrun,
 } from "./lib/operations/application/findings.ts";
 export type { BackupProgress, ProgressOptions } from "./lib/operations/backup/arguments.ts";
 export type { BackupOptions } from "./lib/operations/backup/backup.ts";

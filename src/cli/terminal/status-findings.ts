@@ -13,6 +13,7 @@ import type {
   LongWait,
   PausedSchedule,
   ReachedLimit,
+  ScheduleOverrun,
 } from "../../lib/operations/application/findings.ts";
 import { type ClusterStatus, isNonMember } from "../../lib/operations/operator/cluster-status.ts";
 import type { EndedAlarm, NodeStatus } from "../../lib/operations/operator/node-status.ts";
@@ -28,9 +29,10 @@ const answersOfMembers = ({ nodes }: ClusterStatus): NodeStatus[] =>
 
 export function findingLines(status: ClusterStatus, language: Language): string[] {
   const translate = findingsTranslator(language);
-  const { limits, longWaits, expiredLeases, futureRuns, pausedSchedules, areClientsUnknown } = status.application ?? {};
+  const { limits, longWaits, expiredLeases, futureRuns, overruns, pausedSchedules, areClientsUnknown } =
+    status.application ?? {};
   const linesOf = <Item extends { readonly namespace: string }>(
-    kind: "limits" | "longWaits" | "expiredLeases" | "futureRuns",
+    kind: "limits" | "longWaits" | "expiredLeases" | "futureRuns" | "overruns",
     list: FindingList<Item> | undefined,
     describe: (item: Item, translate: Translate) => string,
   ): string[] => {
@@ -52,6 +54,7 @@ export function findingLines(status: ClusterStatus, language: Language): string[
     ...linesOf("longWaits", longWaits, waitText),
     ...linesOf("expiredLeases", expiredLeases, expiryText),
     ...linesOf("futureRuns", futureRuns, futureText),
+    ...linesOf("overruns", overruns, overrunText),
     ...[
       ...moduleTexts(status, translate),
       ...answersOfMembers(status).flatMap((node) => delayTexts(node, language)),
@@ -85,12 +88,14 @@ function delayTexts({ id: node, cpuShortage, slowHandler }: NodeStatus, language
 
 /** What `--watch` compares to learn whether the findings have changed. It leaves out their ages and amounts. */
 export function essenceOfFindings(status: ClusterStatus): unknown {
-  const { limits, longWaits, expiredLeases, futureRuns, pausedSchedules, areClientsUnknown } = status.application ?? {};
+  const { limits, longWaits, expiredLeases, futureRuns, overruns, pausedSchedules, areClientsUnknown } =
+    status.application ?? {};
   return [
     limits?.items.map(({ namespace, limit }) => `${namespace} ${limit}`).sort(),
     longWaits?.items.map(({ namespace, name }) => `${namespace} ${name}`).sort(),
     expiredLeases?.items.map(({ namespace, client }) => [namespace, client]),
     futureRuns?.items.map(({ namespace, name }) => `${namespace} ${name}`).sort(),
+    overruns?.items.map(({ namespace, name }) => `${namespace} ${name}`).sort(),
     pausedSchedules,
     areClientsUnknown,
     status.nodes.map(({ detail }) => [
@@ -177,6 +182,9 @@ const futureText = ({ name, runner, dueMs, aheadMs }: FutureRun, translate: Tran
     due: formatTime(dueMs),
     time: formatSpan(aheadMs),
   });
+
+const overrunText = ({ name, runMs, skipped }: ScheduleOverrun, translate: Translate): string =>
+  translate("overrun", { name: quoted(name), time: formatSpan(runMs), count: skipped });
 
 function pausedText({ count, items }: FindingList<PausedSchedule>, translate: Translate): string {
   const names = items.map(({ namespace, name }) =>

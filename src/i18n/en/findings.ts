@@ -21,7 +21,7 @@ export const FINDINGS_EN = {
   "wait.holders":
     "{waiting} It has {holders} {holders|holder|holders}, and the client {client} has held it longest, for {time}.",
   "wait.restored": "{waiting} The cluster was restored, and grants nothing until the old leases have run out.",
-  "more.longWaits": "{count} more {count|lock has|locks have} long waits. graft locks shows them.",
+  "more.longWaits": "{count} more such {count|lock has|locks have} waiters. graft locks shows them.",
 
   expired: "the lease of the client {client} expired {time} ago (TTL {ttl}). The client lost {lost}.",
   "expired.keys": "{count} ephemeral {count|key|keys}",
@@ -32,6 +32,10 @@ export const FINDINGS_EN = {
     'the last run of the schedule {name} was for {due}, which is {time} in the future, and no tick runs until then. Compare the clock of its replica {runner} with those of the nodes, and see "A job did not run" in docs/troubleshooting.md.',
   "more.futureRuns":
     "The last run of {count} more {count|schedule|schedules} lies in the future. graft schedules shows them.",
+  overrun:
+    "the runs of the schedule {name} outlast its interval: the last one took {time}. It has skipped {count} {count|tick|ticks} in all, including any in pauses and outages. Shorten the work, or lengthen the interval.",
+  "more.overruns":
+    "The runs of {count} more {count|schedule outlast its interval|schedules outlast their intervals}. graft schedules shows the runs.",
 
   cpu: "{node} is short of CPU: its event loop was held up for {percent}% of the last {time}. Give it more CPU. If it has CPU to spare, look for a slow state machine.",
   slowHandler:

@@ -20,7 +20,7 @@ export const FINDINGS_ZH = {
   "wait.holder": "{waiting}客户端 {client} 已持有它 {time}。",
   "wait.holders": "{waiting}它有 {holders} 个持有者，其中客户端 {client} 持有最久，已有 {time}。",
   "wait.restored": "{waiting}集群刚刚恢复，旧租约到期之前不会授予任何锁。",
-  "more.longWaits": "另有 {count} 个锁被长时间等待，可用 graft locks 查看。",
+  "more.longWaits": "另有 {count} 个这样的锁有等待者，可用 graft locks 查看。",
 
   expired: "客户端 {client} 的租约已在 {time} 前过期（TTL 为 {ttl}），它因此失去了 {lost}。",
   "expired.keys": "{count} 个临时键",
@@ -30,6 +30,9 @@ export const FINDINGS_ZH = {
   future:
     "定时任务 {name} 上次运行的计划时间是 {due}，比现在晚 {time}，在此之前它不会再按计划运行。请比较运行它的实例 {runner} 与各节点的时钟，并查看 docs/zh/troubleshooting.md 的“任务没有运行”。",
   "more.futureRuns": "另有 {count} 个定时任务上次运行的时间在未来，可用 graft schedules 查看。",
+  overrun:
+    "定时任务 {name} 的运行耗时超过了运行间隔：上一次用了 {time}。它累计已跳过 {count} 个触发点（暂停和停机期间跳过的也计算在内）。请缩短任务耗时，或加大间隔。",
+  "more.overruns": "另有 {count} 个定时任务的运行耗时超过了运行间隔，可用 graft schedules 查看运行情况。",
 
   cpu: "{node} 的 CPU 不足：最近 {time} 内，它的事件循环有 {percent}% 的时间被耽搁。请给它更多 CPU；如果 CPU 尚有富余，请检查状态机是否太慢。",
   slowHandler:

@@ -51,8 +51,8 @@ test.each<[string, ApplicationFindings, string, RegExp]>([
   [
     "a long wait",
     { longWaits: { count: 3, items: [WAIT] } },
-    'WARNING: 3 requests wait for the lock "orders", the oldest for 12.0 s. The client "web-1" has held it for 1 m 05 s.\n2 more locks have long waits.',
-    /3 个请求.*"orders".*12\.0 s.*"web-1".*1 m 05 s.*\n另有 2 个锁/,
+    'WARNING: 3 requests wait for the lock "orders", the oldest for 12.0 s. The client "web-1" has held it for 1 m 05 s.\n2 more such locks have waiters.',
+    /3 个请求.*"orders".*12\.0 s.*"web-1".*1 m 05 s.*\n另有 2 个这样的锁/,
   ],
   [
     "a long wait for a semaphore, whose age is a lower bound",
@@ -91,6 +91,12 @@ test.each<[string, ApplicationFindings, string, RegExp]>([
     { futureRuns: one({ namespace: "default", name: "report", runner: "web-3", dueMs: 1e12, aheadMs: 7_200_000 }) },
     `the last run of the schedule "report" was for ${formatTime(1e12)}, which is 2 h 00 m in the future, and no tick runs until then. Compare the clock of its replica "web-3"`,
     /"report".*2 h 00 m.*"web-3"/,
+  ],
+  [
+    "a schedule whose runs outlast its interval",
+    { overruns: { count: 2, items: [{ namespace: "default", name: "report", runMs: 2500, skipped: 14 }] } },
+    'the runs of the schedule "report" outlast its interval: the last one took 2.5 s. It has skipped 14 ticks in all',
+    /"report".*2\.5 s.*14 个触发点.*\n另有 1 个定时任务/,
   ],
   ["an unanswered request", { areClientsUnknown: true }, "Locks, leases and limits: unknown.", /未知/],
 ])("status names %s", (_, application, english, chinese) => {

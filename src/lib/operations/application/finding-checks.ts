@@ -21,6 +21,7 @@ import type {
   PausedSchedule,
   ReachedLimit,
   ScheduleFindings,
+  ScheduleOverrun,
 } from "./findings.ts";
 
 const findingsOf = <Item>(isItem: Check<Item>): Check<FindingList<Item> | undefined> =>
@@ -74,4 +75,5 @@ export const isClientFindings = shaped<ClientFindings>({
 export const isScheduleFindings = shaped<ScheduleFindings>({
   pausedSchedules: findingsOf(shaped<PausedSchedule>(NAME)),
   futureRuns: findingsOf(isFutureRun),
+  overruns: findingsOf(shaped<ScheduleOverrun>({ ...NAME, runMs: isNumber, skipped: isNumber })),
 });

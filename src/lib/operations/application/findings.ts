@@ -29,7 +29,7 @@ export interface ReachedLimit {
   readonly watched?: string;
 }
 
-/** A lock or a `once` whose first waiter has waited for more than 10 s. */
+/** A lock or a `once` that has a waiter, and whose oldest request or oldest grant is more than 10 s old. */
 export interface LongWait {
   readonly namespace: string;
   readonly name: string;
@@ -71,6 +71,16 @@ export interface FutureRun {
   readonly aheadMs: number;
 }
 
+/** A schedule whose last two runs each took longer than its interval. */
+export interface ScheduleOverrun {
+  readonly namespace: string;
+  readonly name: string;
+  /** How long the later of the two runs took, on the clock of its runner. */
+  readonly runMs: number;
+  /** The ticks skipped since the schedule was created, including those of pauses and outages. */
+  readonly skipped: number;
+}
+
 /** The findings about the clients of all namespaces. A kind without findings is absent. */
 export interface ClientFindings {
   /** The fullest come first. */
@@ -85,6 +95,7 @@ export interface ClientFindings {
 export interface ScheduleFindings {
   readonly pausedSchedules?: FindingList<PausedSchedule>;
   readonly futureRuns?: FindingList<FutureRun>;
+  readonly overruns?: FindingList<ScheduleOverrun>;
 }
 
 /** The trouble of the applications that use a cluster. It has no part in the cluster's `state`. */

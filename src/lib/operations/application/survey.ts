@@ -71,29 +71,34 @@ function* firstOf<Item>(items: Iterable<Item>, count: number): Generator<Item> {
   }
 }
 
-/** Elections are left out, because their candidates wait for as long as the leader lives. */
+/**
+ * Finds the locks with a waiter whose oldest request or oldest grant is old. The request shows a long queue, and the
+ * grant shows a hung holder whose waiters give up early. Elections are left out, because their candidates wait for as
+ * long as the leader lives.
+ */
 function* findLongWaits(
   { name: namespace, state }: Namespace,
   observations: ClientObservations,
   found: FindingCollector<LongWait>,
 ): Reading<void> {
   const { contended } = state.queues;
-  for (const { kind, name, holders, waiters } of firstOf(contended, contended.size)) {
+  for (const lock of firstOf(contended, contended.size)) {
+    const { kind, name, holders, waiters } = lock;
     if (kind !== LockKind.ELECTION && waiters.first !== undefined) {
       const wait = observations.ageOf(waiters.first.revision);
-      const [holder] = holders;
-      // A free lock has waiters if the first of them waits for another lock too. That lock is the one to name.
-      if (wait.ageMs > LONG_WAIT_MS && (holder !== undefined || state.pausedMs > 0))
-        found.add(wait.ageMs, () => ({
+      const [oldest] = holders;
+      const holder = oldest && { client: oldest.lease.client, ...observations.ageOf(oldest.token) };
+      const ageMs = Math.max(wait.ageMs, holder?.ageMs ?? 0);
+      // A lock with room has waiters if the first of them waits for another lock too. That lock is the one to name.
+      if (ageMs > LONG_WAIT_MS && (!lock.hasRoomFor(waiters.first.limit) || state.pausedMs > 0))
+        found.add(ageMs, () => ({
           namespace,
           name: shortText(textOf(name), NAME_LENGTH_MAX),
           kind: kind === LockKind.ONCE ? "once" : "lock",
           waiters: waiters.size,
           wait,
           holders: holders.size,
-          holder: holder
-            ? { client: shortText(holder.lease.client, NAME_LENGTH_MAX), ...observations.ageOf(holder.token) }
-            : null,
+          holder: holder ? { ...holder, client: shortText(holder.client, NAME_LENGTH_MAX) } : null,
         }));
     }
     yield ITEM_COST;

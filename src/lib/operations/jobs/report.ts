@@ -1,5 +1,5 @@
 /** What a node reports about the schedules and shards in its store. The dashboard's page imports these types too. */
-import type { FutureRun, ScheduleFindings } from "../application/findings.ts";
+import type { FutureRun, ScheduleFindings, ScheduleOverrun } from "../application/findings.ts";
 
 /** The schedules and shards of all namespaces. */
 export interface JobTotals {
@@ -32,6 +32,7 @@ export interface ScheduleReport extends JobName {
   readonly failedMs?: number | undefined;
   /** Present if the last run was for a tick that has not come yet. */
   readonly futureRun?: Omit<FutureRun, keyof JobName>;
+  readonly overrun?: Omit<ScheduleOverrun, keyof JobName>;
 }
 
 export interface RunReport {
@@ -83,7 +84,7 @@ export interface JobsReport<Schedule = ScheduleReport> {
   readonly findings: ScheduleFindings;
 }
 
-export interface DetailedSchedule extends Omit<ScheduleReport, "futureRun"> {
+export interface DetailedSchedule extends Omit<ScheduleReport, "futureRun" | "overrun"> {
   /** The times and the runs of the schedule, or null if a record is damaged. */
   readonly detail: ScheduleDetail | null;
 }

@@ -5,11 +5,13 @@ import {
   outcomesOf,
   parseScheduleControl,
   parseScheduleState,
+  parseStoredRun,
   RUNS_KEPT,
   runOf,
   runsPrefixOf,
   SCHEDULES_PREFIX,
   type ScheduleState,
+  type StoredRun,
   storedRunsOf,
 } from "../../client/jobs/schedules/state.ts";
 import type { Namespace } from "../../store/namespaces.ts";
@@ -23,6 +25,8 @@ import type { ScheduleDetail, ScheduleReport } from "./report.ts";
  * parsed in one step. No replica writes a longer one.
  */
 const RUN_LENGTH_MAX = 8192;
+/** How many runs in a row must outlast the interval. A single run may only have waited for an outage to end. */
+const OVERRUNS_MIN = 2;
 
 /** Returns the report of the schedule `name`, or null if it has been removed meanwhile. */
 export function* readSchedule(
@@ -52,6 +56,7 @@ export function* readSchedule(
     failures: failures ?? 0,
     failedMs: failedMs ?? undefined,
     ...futureRunOf(state, nowMs),
+    ...(isPaused ? {} : yield* readOverrun(store, name, state)),
   };
 }
 
@@ -59,6 +64,45 @@ function futureRunOf({ lastRun }: ScheduleState, nowMs: number): Pick<ScheduleRe
   if (lastRun === null || !runOf(lastRun, nowMs).isInFuture) return {};
   const { runner, dueMs } = lastRun;
   return { futureRun: { runner: shortText(runner, NAME_LENGTH_MAX), dueMs, aheadMs: dueMs - nowMs } };
+}
+
+/**
+ * Finds out whether the latest runs have outlasted the interval. Only the run that ended a tick counts, and not if it
+ * was interrupted, because the end of such a run may have been noted long after its runner had died.
+ */
+function* readOverrun(store: StoreState, name: string, state: ScheduleState): Reading<Pick<ScheduleReport, "overrun">> {
+  const { lastRun, runs = 0, skipped, times } = state;
+  const lengthsMs: number[] = [];
+  let laterTickMs = state.nextMs;
+  for (let number = runs; number > Math.max(0, runs - RUNS_KEPT); number -= 1) {
+    const run = lastRun?.number === number ? lastRun : parseStoredRun(yield* readSlot(store, name, number % RUNS_KEPT));
+    if (run?.number !== number) break;
+    if (run.trigger !== undefined) continue;
+    const runState = runStateOf(run);
+    if (runState.type === "final" && runState.result !== "interrupted") {
+      const lengthMs = (run.endedMs ?? run.startedMs) - run.startedMs;
+      if (lengthMs <= (times.everyMs ?? intervalBoundMs(run, laterTickMs))) break;
+      lengthsMs.push(lengthMs);
+    }
+    const [runMs = 0] = lengthsMs;
+    if (lengthsMs.length === OVERRUNS_MIN) return { overrun: { runMs, skipped } };
+    laterTickMs = run.dueMs;
+  }
+  return {};
+}
+
+/**
+ * Returns the time from the tick of `run` to the first later tick that the records show, which is never less than the
+ * interval. The cron expression is not evaluated here, because a client could make that slow in the Raft thread.
+ */
+function intervalBoundMs({ dueMs, followingMs = dueMs }: StoredRun, laterTickMs: number): number {
+  return Math.min(...[followingMs, laterTickMs].filter((tickMs) => tickMs > dueMs)) - dueMs;
+}
+
+/** Returns a value of the history, or an empty text if it is absent or too long. */
+function* readSlot(store: StoreState, name: string, slot: number): Reading<string> {
+  const text = (yield* readText(store, runsPrefixOf(name) + slot)) ?? "";
+  return text.length <= RUN_LENGTH_MAX ? text : "";
 }
 
 /**
@@ -79,10 +123,7 @@ export function* readScheduleDetail(store: StoreState, name: string, nowMs: numb
   const state = parseScheduleState((yield* readText(store, SCHEDULES_PREFIX + name)) ?? "");
   if (state === null || parseScheduleControl(yield* readText(store, CONTROLS_PREFIX + name)) === null) return null;
   const slots: string[] = [];
-  for (let slot = 0; slot < RUNS_KEPT; slot += 1) {
-    const text = yield* readText(store, runsPrefixOf(name) + slot);
-    if (text !== undefined && text.length <= RUN_LENGTH_MAX) slots.push(text);
-  }
+  for (let slot = 0; slot < RUNS_KEPT; slot += 1) slots.push(yield* readSlot(store, name, slot));
   const history = storedRunsOf(state, slots).map((run) => runOf(run, nowMs));
   const { cron, timeZone = "", everyMs } = state.times;
   const error = history.find(({ outcome }) => outcome === "failed")?.error ?? null;

@@ -11,6 +11,7 @@ import {
   NAME_LENGTH_MAX,
   type PausedSchedule,
   type ScheduleFindings,
+  type ScheduleOverrun,
 } from "../application/findings.ts";
 import { readGroup } from "./groups.ts";
 import { keysUnder, LOOKUP_COST, type Reading, shortText } from "./reading.ts";
@@ -58,11 +59,17 @@ class Survey {
   readonly groups = new Ranking<GroupReport>();
   readonly #paused = new FindingCollector<PausedSchedule>();
   readonly #futureRuns = new FindingCollector<FutureRun>();
+  readonly #overruns = new FindingCollector<ScheduleOverrun>();
 
   get findings(): ScheduleFindings {
     const pausedSchedules = this.#paused.list;
     const futureRuns = this.#futureRuns.list;
-    return { ...(pausedSchedules && { pausedSchedules }), ...(futureRuns && { futureRuns }) };
+    const overruns = this.#overruns.list;
+    return {
+      ...(pausedSchedules && { pausedSchedules }),
+      ...(futureRuns && { futureRuns }),
+      ...(overruns && { overruns }),
+    };
   }
 
   *addSchedules(namespace: Namespace, filter: string, atMs: number): Reading<void> {
@@ -85,10 +92,11 @@ class Survey {
     }
   }
 
-  #addFindings({ namespace, name, isPaused, futureRun }: ScheduleReport): void {
+  #addFindings({ namespace, name, isPaused, futureRun, overrun }: ScheduleReport): void {
     const named = (): PausedSchedule => ({ namespace, name: shortText(name, NAME_LENGTH_MAX) });
     if (isPaused) this.#paused.add(0, named);
     if (futureRun) this.#futureRuns.add(futureRun.aheadMs, () => ({ ...named(), ...futureRun }));
+    if (overrun) this.#overruns.add(overrun.skipped, () => ({ ...named(), ...overrun }));
   }
 
   *addGroups(namespace: Namespace, filter: string): Reading<void> {
@@ -128,7 +136,10 @@ export function* surveyJobs(namespaces: Namespaces, atMs: number, filter = ""): 
 export function* viewJobs(namespaces: Namespaces, atMs: number, filter: string): Reading<JobsView> {
   const report = yield* surveyJobs(namespaces, atMs, filter);
   const schedules: DetailedSchedule[] = [];
-  for (const { futureRun: _inFindings, ...schedule } of report.schedules.slice(0, VIEWED_SCHEDULES_MAX)) {
+  for (const { futureRun: _futureRun, overrun: _overrun, ...schedule } of report.schedules.slice(
+    0,
+    VIEWED_SCHEDULES_MAX,
+  )) {
     const store = namespaces.get(schedule.namespace)?.state;
     if (store === undefined) continue;
     const detail = yield* readScheduleDetail(store, schedule.name, atMs);

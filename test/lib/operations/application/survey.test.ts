@@ -31,30 +31,44 @@ function clientOf(leader: StoreLeader, client: string, { namespace = "default", 
   };
 }
 
-test("a lock is named with its holder and its age once a request has waited for more than 10 s", () => {
+test("a lock with a waiter is named once its holder has held it for more than 10 s, however short the wait is", () => {
   const leader = new StoreLeader();
   clientOf(leader, "web-1").claim("orders");
   leader.pass(5000);
   clientOf(leader, "web-2").claim("orders");
   leader.pass(4000);
   clientOf(leader, "web-3").claim("orders");
-  leader.pass(6000);
+  leader.pass(1000);
   expect(findingsOf(leader)).toEqual({});
   leader.pass(500);
-  const wait = { ageMs: 10_500, mayBeOlder: false };
-  const holder = { client: "web-1", ageMs: 15_500, mayBeOlder: false };
+  const wait = { ageMs: 5500, mayBeOlder: false };
+  const holder = { client: "web-1", ageMs: 10_500, mayBeOlder: false };
   const items = [{ namespace: "default", name: "orders", kind: "lock", waiters: 2, wait, holders: 1, holder }];
   expect(findingsOf(leader)).toEqual({ longWaits: { count: 1, items } });
 });
 
-test("an election's candidates and a lock without waiters are no finding, and a free lock is not blamed for a held one", () => {
+test("a lock is named once a request has waited for more than 10 s, although each holder is quick", () => {
+  const leader = new StoreLeader();
+  const first = clientOf(leader, "web-1");
+  for (const client of [first, clientOf(leader, "web-2"), clientOf(leader, "web-3")]) client.claim("orders");
+  leader.pass(6000);
+  leader.execute("default", { revokeLease: first.lease });
+  leader.pass(5000);
+  expect(findingsOf(leader).longWaits?.items).toMatchObject([
+    { wait: { ageMs: 11_000 }, holder: { client: "web-2", ageMs: 5000 } },
+  ]);
+});
+
+test("an election's candidates and a lock without waiters are no finding, and a lock with room is not blamed for a held one", () => {
   const leader = new StoreLeader();
   const first = clientOf(leader, "web-1");
   const second = clientOf(leader, "web-2");
   for (const client of [first, second]) client.claim("leader", { kind: LockKind.ELECTION });
   first.claim("alone");
   first.claim("held");
-  second.claimAll("free", "held");
+  first.claim("shared", { limit: 2 });
+  const names = ["free", "shared", "held"];
+  leader.execute("default", { acquireLocks: { lease: second.lease, claim: ++ids, names, limit: 2 } });
   leader.pass(60_000);
   expect(findingsOf(leader).longWaits).toMatchObject({ count: 1, items: [{ name: "held" }] });
 });
@@ -74,11 +88,11 @@ test("of 10,000 locks with long waits, a survey counts all, lists the five longe
   const holder = clientOf(leader, "web-1");
   const waiter = clientOf(leader, "web-2");
   const names = Array.from({ length: 10_000 }, (_, at) => `lock-${at}`);
-  for (const name of names) holder.claim(name);
   for (const [at, name] of names.toReversed().entries()) {
-    waiter.claim(name);
+    holder.claim(name);
     if (at < 5) leader.pass(1000);
   }
+  for (const name of names) waiter.claim(name);
   leader.pass(11_000);
   let pauses = 0;
   const afterInput = (callback: () => void): void => {

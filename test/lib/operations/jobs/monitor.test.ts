@@ -1,7 +1,7 @@
 /** Tests how a node reports on the schedules and shard groups that are recorded in its store. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { NO_CONTROL } from "../../../../src/lib/client/jobs/schedules/state.ts";
+import { NO_CONTROL, RUNS_KEPT, type StoredRun } from "../../../../src/lib/client/jobs/schedules/state.ts";
 import { JobMonitor } from "../../../../src/lib/operations/jobs/monitor.ts";
 import { byteStringOf } from "../../../../src/lib/store/keys/bytes.ts";
 import { Store } from "../../../../src/lib/store/store.ts";
@@ -124,4 +124,47 @@ test("the paused schedules are named, and so is a run for a future tick, with it
     pausedSchedules: { count: 7, items: [..."abcde"].map((name) => ({ namespace: "default", name })) },
     futureRuns: { count: 1, items: [{ namespace: "default", ...early }] },
   });
+});
+
+/** Stores an hourly schedule with a run under way. `runs` are its history, oldest first. */
+function putRuns(put: ReturnType<typeof rig>["put"], runs: readonly Partial<StoredRun>[], fields = {}): void {
+  const before = RUNS_KEPT - 1;
+  for (const [at, run] of runs.entries()) {
+    const number = before + at + 1;
+    put(`runs/job/${number % RUNS_KEPT}`, { ...run, number });
+  }
+  const nextMs = (runs.at(-1)?.dueMs ?? 0) + HOUR_MS;
+  const lastRun = storedRun(nextMs, { outcome: "running", endedMs: null });
+  put("schedules/job", storedState(nextMs, { lastRun, runs: before + runs.length, skipped: 7, ...fields }));
+}
+
+const ran = (dueHour: number, startHour: number, endHour: number, fields = {}): StoredRun =>
+  storedRun(dueHour * HOUR_MS, {
+    startedMs: startHour * HOUR_MS,
+    endedMs: endHour * HOUR_MS,
+    followingMs: (Math.floor(startHour) + 1) * HOUR_MS,
+    isFinal: true,
+    ...fields,
+  });
+
+const LONG_RUNS = [ran(1, 1, 3.5), ran(3, 3.5, 5)];
+
+test.each<[string, StoredRun[], boolean]>([
+  ["two long runs", LONG_RUNS, true],
+  ["long runs that catch up on every tick", [ran(1, 10, 11.5), ran(2, 11.5, 13)], true],
+  ["long runs and a short triggered one", [...LONG_RUNS, ran(5, 5, 5.25, { trigger: "t" })], true],
+  ["long runs and then a short one", [...LONG_RUNS, ran(5, 5, 5.25)], false],
+  ["a single long run", [ran(1, 1, 1.25), ran(2, 2, 5)], false],
+  ["short runs that began late, after pauses or outages", [ran(1, 1.75, 2.25), ran(9, 9.75, 10.25)], false],
+  ["runs whose runners died", LONG_RUNS.map((run) => ({ ...run, outcome: "failed", isInterrupted: true })), false],
+  ["long triggered runs", LONG_RUNS.map((run) => ({ ...run, trigger: "t" })), false],
+])("a schedule is named only while its runs outlast its interval: %s", async (_, runs, isNamed) => {
+  const overruns = { count: 1, items: [{ namespace: "default", name: "job", runMs: 1.5 * HOUR_MS, skipped: 7 }] };
+  for (const times of [{ cron: "0 * * * *" }, { everyMs: HOUR_MS }]) {
+    const { monitor, put } = rig();
+    putRuns(put, runs, { times });
+    expect((await monitor.view("")).findings).toEqual(isNamed ? { overruns } : {});
+    put("schedules-control/job", { ...NO_CONTROL, paused: true });
+    expect((await monitor.view("")).findings.overruns).toBeUndefined();
+  }
 });

@@ -209,6 +209,12 @@ export function parseScheduleControl(text: string | undefined): ScheduleControl 
   return hasNumbers && hasPauses && Array.isArray(triggers) && triggers.every(isTrigger) ? control : null;
 }
 
+/** Reads a value of the history. Returns null for a damaged one. */
+export function parseStoredRun(text: string): StoredRun | null {
+  const run: StoredRun = Object(jsonOrUndefined(text));
+  return isStoredRun(run) ? run : null;
+}
+
 /** Returns the pauses that have ended, in order. */
 export const pausesOf = ({ pauses = [], pausedMs = 0, resumedMs }: ScheduleControl): readonly Pause[] =>
   resumedMs === null ? pauses : [...pauses, { fromMs: pausedMs, untilMs: resumedMs }];
@@ -268,8 +274,7 @@ export function scheduleStatusOf(name: string, { state, control }: ScheduleRecor
  */
 export function storedRunsOf({ lastRun, runs = 0 }: ScheduleState, slots: readonly string[]): StoredRun[] {
   const earlier = slots
-    .map((text): StoredRun => Object(jsonOrUndefined(text)))
-    .filter(isStoredRun)
+    .flatMap((text) => parseStoredRun(text) ?? [])
     .filter(({ number = 0 }) => number <= runs && number !== lastRun?.number)
     .sort((a, b) => (b.number ?? 0) - (a.number ?? 0));
   return lastRun === null ? [] : [lastRun, ...earlier].slice(0, RUNS_KEPT);
