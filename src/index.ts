@@ -88,6 +88,7 @@ export type {
   Alarm,
   CpuShortage,
   EndedAlarm,
+  ExpectedCluster,
   MachineStatus,
   NamespacesStatus,
   NodeStatus,

@@ -20,6 +20,14 @@ groups:
         annotations:
           summary: "Nodes of another cluster use the name and the NATS of {{ $labels.job }}. If both clusters have a leader, both may accept writes and grant the same locks. graft status shows more."
 
+      # The node has already waited for a minute. A new leader waits again, which keep_firing_for bridges.
+      - alert: GraftClientsExpectOtherCluster
+        expr: max by (job) (graft_other_clusters_expected) > 0
+        keep_firing_for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "Clients of {{ $labels.job }} keep asking for another cluster of its name, and are refused. If it was formed anew on empty folders, find the old folders or a backup before you restart them. graft status shows more."
+
       - alert: GraftReplicaDiverged
         expr: min by (job, member) (graft_diverged_index)
         labels: { severity: critical }

@@ -5,6 +5,7 @@
  */
 import { type ErrorCode, type ErrorValues, isGraftError, reasonOf } from "../lib/errors.ts";
 import { textPropertyOf } from "../lib/thrown-value.ts";
+import { supersedes } from "../lib/wire/lineage.ts";
 import type { Language } from "./language.ts";
 import { CATALOGS, fill, type MessageKey, translatorFor } from "./messages.ts";
 import { quorumClause } from "./quorum-clause.ts";
@@ -159,6 +160,8 @@ function keyOf(code: ErrorCode, values: ErrorValues): MessageKey {
   if (code === "LIMIT_EXCEEDED" && LEAKS.has(limit)) return "error.leak";
   if (code === "FEATURE_NOT_ENABLED" && values.command !== undefined) return "error.commandLacking";
   if (code === "NO_LEADER" && namespace !== undefined) return "error.namespaceUnserved";
+  if (code === "WRONG_CLUSTER" && supersedes(String(values.found), String(values.expected)))
+    return "error.clusterReplaced";
   if (code === "BROKER_FAILED" && thread !== undefined) return "error.threadFailed";
   if (code === "NODE_STOPPED" && reason !== undefined) return "error.nodeCrashed";
   if (code === "NATS_REFUSED" && values.observedSubjects !== undefined) return "sentinel.notPermitted";

@@ -212,6 +212,21 @@ tests:
     promql_expr_test:
       - { expr: 'count_over_time(ALERTS{alertstate="firing"}[20m])', eval_time: 20m, exp_samples: [] }
 
+  - name: clients that expect another cluster raise one alert, which outlasts a leader change and ends after they stop
+    interval: 30s
+    input_series:
+      - { series: 'graft_other_clusters_expected{job="graft",instance="a"}', values: 0x3 1x3 0x20 }
+      - { series: 'graft_other_clusters_expected{job="graft",instance="b"}', values: 0x9 2x3 0x14 }
+    alert_rule_test:
+      - { alertname: GraftClientsExpectOtherCluster, eval_time: 90s, exp_alerts: [] }
+      - alertname: GraftClientsExpectOtherCluster
+        eval_time: 4m30s
+        exp_alerts:
+          - exp_labels: { job: graft, severity: critical }
+            exp_annotations:
+              summary: Clients of graft keep asking for another cluster of its name, and are refused. If it was formed anew on empty folders, find the old folders or a backup before you restart them. graft status shows more.
+      - { alertname: GraftClientsExpectOtherCluster, eval_time: 10m, exp_alerts: [] }
+
   - name: each limit of a namespace that stays above 80% raises its own alert, also in default
     interval: 30s
     input_series:

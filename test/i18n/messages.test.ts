@@ -175,6 +175,7 @@ describe("the English and Chinese message catalogs", () => {
       "error.tooManyNamespaces",
       "error.commandLacking",
       "error.namespaceUnserved",
+      "error.clusterReplaced",
       "error.owner",
       "error.threadFailed",
       "error.preloads",

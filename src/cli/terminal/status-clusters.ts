@@ -3,6 +3,7 @@ import { formatSpan } from "../../i18n/format.ts";
 import type { Language } from "../../i18n/language.ts";
 import { statusTranslator } from "../../i18n/status-messages.ts";
 import { answersIn, type ClusterStatus } from "../../lib/operations/operator/cluster-status.ts";
+import type { ExpectedCluster } from "../../lib/operations/operator/node-status.ts";
 import { type AnsweringCluster, clustersIn, type OtherCluster } from "../../lib/operations/operator/strangers.ts";
 import { supersedes } from "../../lib/wire/lineage.ts";
 
@@ -64,4 +65,21 @@ export function otherClusterLines(status: ClusterStatus, language: Language): st
       ? translate("clusters.described", { clusterId })
       : translate("clusters.restored", { clusterId, others: replaced.join(", ") });
   return [...conflictLines(status, language), described];
+}
+
+/** Returns the other clusters that clients ask this one for. A former leader may still report one too. */
+export function expectedClustersOf(status: ClusterStatus): ExpectedCluster[] {
+  const longestLast = answersIn(status)
+    .filter(({ report }) => report?.clusterId === status.clusterId)
+    .flatMap(({ expectedClusters = [] }) => expectedClusters)
+    .sort((a, b) => a.durationMs - b.durationMs);
+  const byId = new Map(longestLast.map((expected) => [expected.clusterId, expected]));
+  return [...byId.values()].sort((a, b) => a.clusterId.localeCompare(b.clusterId, "en"));
+}
+
+export function expectedClusterLines(status: ClusterStatus, language: Language): string[] {
+  return expectedClustersOf(status).map(({ clusterId: expected, durationMs }) => {
+    const key = supersedes(status.clusterId ?? "", expected) ? "expected.replaced" : "expected.lost";
+    return statusTranslator(language)(key, { expected, time: formatSpan(durationMs) });
+  });
 }

@@ -19,7 +19,7 @@ import {
 } from "../../lib/operations/operator/cluster-status.ts";
 import type { NodeStatus, StoreUsage } from "../../lib/operations/operator/node-status.ts";
 import { MEMORY_WARNING_PERCENT } from "../../lib/raft/ports/memory.ts";
-import { clustersById, conflictLines, hasRival, otherClusterLines } from "./status-clusters.ts";
+import { clustersById, conflictLines, expectedClusterLines, hasRival, otherClusterLines } from "./status-clusters.ts";
 import { endedAlarmLines, findingLines } from "./status-findings.ts";
 import { memberLines, verdictOf } from "./status-verdict.ts";
 
@@ -39,7 +39,9 @@ export function statusLines(status: ClusterStatus, language: Language, columns =
 
 function sectionsOf(status: ClusterStatus, language: Language, columns: number): string[][] {
   const verdict = [verdictOf, otherClusterLines, memberLines].flatMap((linesOf) => linesOf(status, language));
-  return [verdict, nodeTable(status.nodes, language, columns), notesOf(status, language)];
+  const { clusterId } = status;
+  const id = clusterId === null ? [] : [statusTranslator(language)("clusterId", { clusterId })];
+  return [verdict, nodeTable(status.nodes, language, columns), [...id, ...notesOf(status, language)]];
 }
 
 /** Describes all clusters alike, each with a table and notes of its own. */
@@ -99,6 +101,7 @@ function notesOf(status: ClusterStatus, language: Language): string[] {
     );
   const limited = nodes.filter(({ detail, problem }) => detail === null && problem !== "down");
   if (limited.length > 0) notes.push(translate("limited", { nodes: limited.map(({ id }) => id).join(", ") }));
+  notes.push(...expectedClusterLines(status, language));
   notes.push(...nodes.flatMap((node) => memoryWarning(node, language) ?? []), ...findingLines(status, language));
   return [...notes, ...alarms.map((alarm) => translate("alarm", { text: alarmText(alarm, language) }))];
 }

@@ -69,6 +69,11 @@ export const STATUS_EN = {
   "clusters.heading": "Cluster {clusterId}:",
   "clusters.none": "In no cluster yet:",
 
+  "expected.lost":
+    'WARNING: for {time}, clients have been asking for another cluster of this name, with the id {expected}. This cluster refuses them, and does not have the data of that one. It may have been formed anew on empty folders. Find the old data folders or a backup before you restart those clients: see "The cluster was formed anew" in docs/recovery.md.',
+  "expected.replaced":
+    "WARNING: for {time}, clients have been asking for the cluster {expected}, and are refused. This cluster was restored or rescued, and replaces that one unless it is a stray copy. Restart those clients, and correct their clusterId if they have one.",
+
   "stranger.cluster":
     "Left over from another cluster of this name ({otherId}), which has no quorum: {nodes}. Stop each such process, keep it from starting again, and keep its data folder. Members with the same ids must keep running. But first make sure that the cluster below is not the stray, beside a real one whose other voters are down.",
   "stranger.former":
@@ -100,6 +105,7 @@ export const STATUS_EN = {
   limited:
     "No details or alarms from {nodes}: the request for the status got no answer. If that lasts, check that the node's NATS permissions include the operator's subjects.",
   waits: "{node}: {wait}",
+  clusterId: "Cluster id: {clusterId}",
   store: "Store: {usage}",
   machine: "State machine: {size}",
   "machine.commands":

@@ -454,7 +454,9 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "error.namespaceUnserved":
     "没有领导者通过这台 NATS 服务器为命名空间 {namespace} 提供服务，命令没有执行。可能是集群未运行或名称不对，也可能是 NATS 服务器之间的路由断了；分别通过每台 NATS 服务器运行 graft status 即可区分。如果每台都显示有领导者，请确认 NATS 允许它订阅命名空间的主题。",
   "error.WRONG_CLUSTER":
-    "只有另一个名为 {cluster} 的集群在应答：它的 ID 是 {found}，而预期的是 {expected}。命令没有执行。请确认正确的节点正使用各自的数据目录运行，并停止其他节点。如果要改用那个集群，请重新运行命令；若指定了 --cluster-id，请一并更正。",
+    "只有另一个名为 {cluster} 的集群在应答：它的 ID 是 {found}，而预期的是 {expected}。命令没有执行。这个集群没有预期集群的数据。请先找到预期集群的数据目录或备份，再重新运行命令或修改 --cluster-id。",
+  "error.clusterReplaced":
+    "只有另一个名为 {cluster} 的集群在应答：它的 ID 是 {found}，而预期的是 {expected}。命令没有执行。这个集群是恢复或抢救出来的，只要不是误启动的副本，就取代了预期的集群。要改用它，请重新运行命令；若指定了 --cluster-id，请一并更正。",
   "error.AMBIGUOUS_CLUSTER":
     "有多个名为 {cluster} 的集群在运行：{clusterIds}。命令没有执行。请借助 graft status 找出并停止多余的集群，或用 --cluster-id 指定正确的那个。",
   "error.NO_LEADER":

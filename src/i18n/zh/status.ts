@@ -61,6 +61,11 @@ export const STATUS_ZH = {
   "clusters.heading": "集群 {clusterId}：",
   "clusters.none": "尚未加入任何集群：",
 
+  "expected.lost":
+    "注意：有客户端一直在请求另一个同名集群（ID 为 {expected}），已持续 {time}。本集群拒绝了这些请求，也没有那个集群的数据，可能是在空目录上重新组建的。请先找到原来的数据目录或备份，再重启这些客户端，参见 docs/zh/recovery.md 的“集群被重新组建”。",
+  "expected.replaced":
+    "注意：有客户端一直在请求集群 {expected} 并遭到拒绝，已持续 {time}。本集群是恢复或抢救出来的，只要不是误启动的副本，就取代了那个集群。请重启这些客户端；若指定了 clusterId，请一并更正。",
+
   "stranger.cluster":
     "以下节点是另一个同名集群（{otherId}）遗留的，该集群已没有多数派：{nodes}。请停止这些进程，防止它们再次启动，并保留其数据目录。id 相同的成员应继续运行。但请先排除另一种情况：下面的集群才是误入的，而真正的集群只是其他投票成员宕机了。",
   "stranger.former":
@@ -91,6 +96,7 @@ export const STATUS_ZH = {
 
   limited: "无法获取 {nodes} 的详情和告警：状态查询没有得到应答。如果持续如此，请确认该节点的 NATS 权限包含运维主题。",
   waits: "{node}：{wait}",
+  clusterId: "集群 ID：{clusterId}",
   store: "存储：{usage}",
   machine: "状态机：{size}",
   "machine.commands":

@@ -71,7 +71,10 @@ export class NodeInspector {
   readonly cpuWaits = new CpuWaits();
   running: RunningParts | null = null;
   coordinator: StoreCoordinator | null = null;
-  listener: Pick<NatsClientListener, "load" | "commandWaitMs" | "readWaitMs" | "useOfLease"> | null = null;
+  listener: Pick<
+    NatsClientListener,
+    "load" | "commandWaitMs" | "readWaitMs" | "useOfLease" | "expectedClusters"
+  > | null = null;
   rivals: Pick<Rivals, "current"> | null = null;
   typedMachine: CommandNames | null = null;
   moduleHash: string | null = null;
@@ -144,12 +147,14 @@ export class NodeInspector {
     const store = usageOf(this.#deps.store.state);
     const namespaces = namespacesOf(this.#deps.store, this.listener?.load().namespacesRefused ?? null);
     const rivalId = this.rivals?.current;
+    const expectedClusters = this.listener?.expectedClusters.report() ?? [];
     const known = {
       id,
       incarnation,
       version,
       ...(link.server && { natsServer: link.server }),
       ...(rivalId && { rivalId }),
+      ...(expectedClusters.length > 0 && { expectedClusters }),
       ...(moduleHash && { moduleHash }),
       store,
       namespaces,

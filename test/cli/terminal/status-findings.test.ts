@@ -7,6 +7,7 @@ import { alarmText } from "../../../src/i18n/status-messages.ts";
 import type { ApplicationFindings, LongWait } from "../../../src/lib/operations/application/findings.ts";
 import type { ClusterStatus } from "../../../src/lib/operations/operator/cluster-status.ts";
 import { encodeStatus, type NodeStatus, statusFrom } from "../../../src/lib/operations/operator/node-status.ts";
+import { successorId } from "../../../src/lib/wire/lineage.ts";
 import { judged, statusOf } from "../../lib/operations/operator/statuses.ts";
 
 const HEALTHY = judged(["n1", "n2", "n3"].map((id) => statusOf(id)));
@@ -196,4 +197,16 @@ test("the ended alarm of the previous leader follows the leader change, and that
     "  At that time, the disk of n2 was slow: a sync took 800 ms. That alarm ended 12.0 s ago.",
   ]);
   expect(addedLines(status, "zh")[1]).toMatch(/当时，n2 的磁盘很慢.*800 ms.*12\.0 s/);
+});
+
+test.each([
+  ["formed anew", "b2", /1 m 05 s.* a1\..*does not have the data.*backup before you restart/, /a1.*1 m 05 s.*备份/],
+  ["restored", successorId("a1", 7, "0123456789"), /1 m 05 s.* a1,.*restored(?!.*backup)/, /a1.*1 m 05 s.*取代/],
+])("a cluster that was %s warns once of the old one's clients, and stays healthy", (_, clusterId, english, chinese) => {
+  const asked = (id: string, durationMs: number): NodeStatus =>
+    asReceived(statusOf(id, { clusterId }, { expectedClusters: [{ clusterId: "a1", durationMs }] }));
+  const status = judged([asked("n1", 65_000), asked("n2", 60_000), statusOf("n3", { clusterId })]);
+  expect(status.state).toBe("healthy");
+  expect(addedLines(status)).toEqual([expect.stringMatching(english)]);
+  expect(addedLines(status, "zh")).toEqual([expect.stringMatching(chinese)]);
 });

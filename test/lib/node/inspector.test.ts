@@ -2,12 +2,14 @@
 import { expect, test } from "vitest";
 import { alarmText } from "../../../src/i18n/status-messages.ts";
 import { NodeInspector } from "../../../src/lib/node/inspector.ts";
+import { NatsClientListener } from "../../../src/lib/node/server/client-listener.ts";
 import type { StoreCoordinator } from "../../../src/lib/node/server/coordinator/coordinator.ts";
 import { formatMetrics } from "../../../src/lib/operations/probes/prometheus.ts";
 import { initialState } from "../../../src/lib/raft/core/state.ts";
 import { configurationOfVoters, DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
 import { Store } from "../../../src/lib/store/store.ts";
 import { reportOf } from "../../cli/fake-environment.ts";
+import { ScriptedLink } from "../../support/scripted-link.ts";
 import { VirtualClock } from "../../support/virtual-clock.ts";
 
 const self = { id: "n2", incarnation: "00" };
@@ -112,4 +114,17 @@ test.each([
   expect([alarm.message, alarmText(alarm, "en"), alarmText(alarm, "zh")]).toEqual(
     [en, en, zh].map((advice) => expect.stringMatching(advice)),
   );
+});
+
+test("the status has the other cluster that clients ask for, and no such field before", () => {
+  const clock = new VirtualClock();
+  const link = new ScriptedLink();
+  const inspector = inspectorOf(new Store());
+  inspector.listener = new NatsClientListener({ link, clusterName: "zy", clusterId: "c1", nodeId: "n2", clock });
+  for (let request = 0; request < 4; request += 1) {
+    expect(inspector.status()).not.toHaveProperty("expectedClusters");
+    inspector.listener.expectedClusters.noteRequest("c0");
+    clock.pass(20_000);
+  }
+  expect(inspector.status().expectedClusters).toEqual([{ clusterId: "c0", durationMs: 60_000 }]);
 });

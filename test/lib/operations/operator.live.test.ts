@@ -278,7 +278,7 @@ test("clusterStatus names the client that has used up a limit, and a paused sche
     used: 10,
     allowed: 10,
     usedByClient: 9,
-    watched: "config/0",
+    watched: expect.stringMatching(/^config\//),
   };
   const limits = async () => (await clusterStatus(target)).application?.limits?.items;
   await expect.poll(limits).toEqual([{ ...reached, client: expect.stringMatching(/^graft-ns\.zy\.leaky\./) }]);

@@ -23,6 +23,7 @@ import { fitLines } from "../../terminal/fit-lines.ts";
 import { canMoveCursor } from "../../terminal/guarded-output.ts";
 import { failureFields } from "../../terminal/json-lines.ts";
 import { Screen, terminalSize } from "../../terminal/screen.ts";
+import { expectedClustersOf } from "../../terminal/status-clusters.ts";
 import { essenceOfFindings } from "../../terminal/status-findings.ts";
 import { isShortOfMemory, statusLines } from "../../terminal/status-lines.ts";
 import { StopSignals } from "../../terminal/stop-signals.ts";
@@ -162,7 +163,9 @@ async function nextRound(run: CommandRun, source: StatusSource): Promise<Round> 
       state,
       term,
       roles,
+      status.clusterId,
       status.otherClusters,
+      expectedClustersOf(status).map(({ clusterId }) => clusterId),
       cutOffMembers(status),
       unreachedFollowers(status),
       nodes.map(isShortOfMemory),

@@ -1,11 +1,14 @@
 /** The errors of a request that was refused because it may be meant for another cluster of the same name. */
 import { GraftError } from "../../errors.ts";
+import { supersedes } from "../../wire/lineage.ts";
 
 export function wrongCluster(cluster: string, expected: string, found: string): GraftError {
   const reason = `only another cluster named ${cluster} answers: its id is ${found}, and ${expected} was expected`;
-  const remedy =
-    "Check that the right nodes run on their own data folders, and stop the others. " +
-    "To use the other cluster, restart this client, and correct its clusterId if it has one";
+  const remedy = supersedes(found, expected)
+    ? "This cluster was restored or rescued, and replaces the expected one unless it is a stray copy. " +
+      "To use it, restart this client, and correct its clusterId if it has one"
+    : "This cluster does not have the data of the expected one. " +
+      "Find that cluster's data folders or a backup before you restart this client, or change its clusterId";
   return new GraftError("WRONG_CLUSTER", `${reason}. ${remedy}`, { reason, cluster, expected, found });
 }
 

@@ -70,6 +70,7 @@ import {
 import { encodeImportedReplies, encodeListensEvent, rollCallIn } from "../../wire/listener-events.ts";
 import { Rivals } from "../transport/rivals.ts";
 import { clusterRefusal } from "./cluster-check.ts";
+import { ExpectedClusters } from "./expected-clusters.ts";
 import { type ClientAccount, ClientAccounts } from "./flow/client-accounts.ts";
 import { CommandScheduler } from "./flow/command-scheduler.ts";
 import { ReadScheduler } from "./flow/read-scheduler.ts";
@@ -153,6 +154,7 @@ export class NatsClientListener implements ClientListener {
   #commitLatencyMs: (() => number) | undefined;
   #whoListens: LinkSubscription[] = [];
   #namespaceRefusal: { readonly subject: string; readonly untilMs: number } | null = null;
+  readonly expectedClusters: ExpectedClusters;
   readonly counters: ClientListenerCounters = {
     requests: 0,
     refused: 0,
@@ -176,6 +178,7 @@ export class NatsClientListener implements ClientListener {
     this.#clusterId = clusterId;
     this.#nodeId = nodeId;
     this.#rivals = rivals;
+    this.expectedClusters = new ExpectedClusters(clock, rivals);
     this.#electionTimeoutMaxMs = electionTimeoutMaxMs;
     this.#codec = createClientCodec({ electionTimeoutMaxMs });
     this.#logOnce = onceLog(log);
@@ -323,6 +326,7 @@ export class NatsClientListener implements ClientListener {
     const refusal = clusterRefusal(clusterId, this.#clusterId, rivalId);
     if (refusal !== null) {
       this.counters.refused += batch?.length ?? 1;
+      if (clusterId) this.expectedClusters.noteRequest(clusterId);
       return this.#publish(reply, this.#withClusterId(this.#encoded(refusal, false), rivalId));
     }
     const requests = (batch ?? [bytes]).map((each) => this.#codec.decodeRequest(each));

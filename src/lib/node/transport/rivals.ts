@@ -42,6 +42,11 @@ export class Rivals {
     return null;
   }
 
+  has(clusterId: string): boolean {
+    const sighting = this.#sightings.get(clusterId);
+    return sighting?.isConfirmed === true && this.#clock.nowMs() < sighting.untilMs;
+  }
+
   /** Calls `listener` whenever a node that had no rival gets one. */
   onAppear(listener: () => void): void {
     this.#listeners.push(listener);

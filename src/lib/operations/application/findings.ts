@@ -25,7 +25,7 @@ export interface ReachedLimit {
    */
   readonly client: string;
   readonly usedByClient: number;
-  /** For `watchers`: a key, a prefix or an election that this client watches. */
+  /** For `watchers`: this client's newest key, prefix or election, of the kind that it watches most. */
   readonly watched?: string;
 }
 

@@ -26,12 +26,13 @@ const LONG_WAIT_MS = 10_000;
 /** The cost of looking at one lock, lease, claim or watch, in the unit of `Reading`. */
 const ITEM_COST = 64;
 
-/** A read that the leader holds for watches or for an election observer. */
+/** The watches of one kind in a read that the leader holds. */
 export interface HeldWatch {
   readonly sender: ReadSender | undefined;
+  readonly kind: "key" | "prefix" | "election";
   /** The number of watches, as the limit `watchers` counts them. */
   readonly count: number;
-  /** One of the keys, prefixes or elections that the read waits for. */
+  /** What the newest of them waits for. */
   readonly watched: string;
 }
 
@@ -137,11 +138,10 @@ class Tally {
   largest: ClientShare = { client: "", usedByClient: 0 };
   readonly #sums = new Map<string, number>();
 
-  add(client: string, used: number, watched?: string): void {
+  add(client: string, used: number): void {
     const usedByClient = (this.#sums.get(client) ?? 0) + used;
     this.#sums.set(client, usedByClient);
-    if (usedByClient > this.largest.usedByClient)
-      this.largest = { client, usedByClient, ...(watched !== undefined && { watched }) };
+    if (usedByClient > this.largest.usedByClient) this.largest = { client, usedByClient };
   }
 }
 
@@ -163,14 +163,22 @@ function* largestLeaseholder(
   return tally.largest;
 }
 
+/**
+ * The example is the client's newest watch, because its oldest ones were there before the leak. A request gives the
+ * order only within each kind, so the example is of the kind that the client has most of.
+ */
 function* largestWatcher({ leases }: StoreState, watches: Iterable<HeldWatch>): Reading<ClientShare> {
   const tally = new Tally();
-  for (const { sender, count, watched } of watches) {
+  const kindsByClient = new Map<string, Map<HeldWatch["kind"], Pick<HeldWatch, "count" | "watched">>>();
+  for (const { sender, kind, count, watched } of watches) {
     const client = leases.get(sender?.leaseId ?? "")?.client ?? sender?.id ?? "";
-    tally.add(client, count, shortText(watched, NAME_LENGTH_MAX));
+    tally.add(client, count);
+    const kinds = kindsByClient.get(client) ?? new Map();
+    kindsByClient.set(client, kinds.set(kind, { count: (kinds.get(kind)?.count ?? 0) + count, watched }));
     yield LOOKUP_COST;
   }
-  return tally.largest;
+  const [most] = [...(kindsByClient.get(tally.largest.client)?.values() ?? [])].sort((a, b) => b.count - a.count);
+  return { ...tally.largest, ...(most && { watched: shortText(most.watched, NAME_LENGTH_MAX) }) };
 }
 
 function* mostEphemeralKeys({ leases }: StoreState): Reading<ClientShare> {

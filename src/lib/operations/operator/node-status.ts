@@ -74,6 +74,12 @@ export interface SlowHandler extends CpuShortage {
   readonly name: string;
 }
 
+/** Another cluster of this name, which the requests of clients have named for `durationMs`. */
+export interface ExpectedCluster {
+  readonly clusterId: string;
+  readonly durationMs: number;
+}
+
 /** Keeps one alarm for each type, node and namespace. Of those that name an index, it keeps the one with the lowest. */
 export function distinctAlarms(alarms: readonly Alarm[]): Alarm[] {
   const lowestLast = alarms.toSorted((a, b) => Number(b.values.index ?? 0) - Number(a.values.index ?? 0));
@@ -140,6 +146,8 @@ export interface NodeStatus {
   readonly natsServer?: string;
   /** The id of another cluster of this name whose leader the node hears. */
   readonly rivalId?: string;
+  /** Present if clients have asked this node for another cluster for a minute, and it hears no leader of that one. */
+  readonly expectedClusters?: readonly ExpectedCluster[];
   /** Null if the node is ready. */
   readonly notReady: NotReadyReason | null;
   /** Null until the node belongs to a cluster. */
@@ -191,6 +199,7 @@ const isStatus = shaped<NodeStatus>({
   version: isText,
   natsServer: optional(isText),
   rivalId: optional(isName),
+  expectedClusters: optional(listOf(shaped<ExpectedCluster>({ clusterId: isName, durationMs: isNumber }))),
   notReady: orNull(isKnownOrLater<NotReadyReason>),
   report: orNull(isReport),
   waitingFor: orNull(isFormationWait),

@@ -80,6 +80,11 @@ function nodeMetrics({ status, ...sample }: NodeSample): Metric[] {
       "The first index at which a member was seen to differ from others.",
       divergedSeries(status.alarms),
     ),
+    gauge(
+      "other_clusters_expected",
+      "Other clusters of this name that clients have kept asking this node for, for a minute or more.",
+      status.expectedClusters?.length ?? 0,
+    ),
     counter("leader_changes_seen_total", "Leader changes that the node has seen.", sample.leaderChangesSeen),
     counter(
       "leader_changes_total",

@@ -39,6 +39,7 @@ test("the table shows every member, and the exit code is 3 unless the cluster is
     "n2    follower  2     7        3    0.2.0    2.0K  ready",
     "n3    -         -     -        -    -        -     no answer",
     "",
+    `Cluster id: ${DEGRADED.clusterId}`,
     "Store: size 900B of 1GiB, keys 3, leases 1, locks held 2",
     "ALARM: the disk of n2 is slow, or the node is short of CPU: a sync has taken 200 ms. If its event loop is late too (graft_event_loop_delay_seconds), give it more CPU. Otherwise check whether its volume is throttled or shared.",
     "",
@@ -148,8 +149,8 @@ test("status --watch on a terminal breaks lines between words, and at exit shows
 });
 
 test.each([
-  ["en", "5 more lines do not fit."],
-  ["zh", "还有 5 行显示不下"],
+  ["en", "6 more lines do not fit."],
+  ["zh", "还有 6 行显示不下"],
 ])("status --watch says how many lines a low window hides, in the language %s", async (language, note) => {
   const slow = judged([statusOf("n1"), statusOf("n2", {}, { alarms }), statusOf("n3")]);
   const { fake } = start({ args: ["--watch", "--lang", language], terminal: { columns: 100, rows: 7 } }, slow);

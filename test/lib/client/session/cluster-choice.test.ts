@@ -1,5 +1,6 @@
 /** Tests `stepClusterChoice`: which cluster a client pins, when it resends a message, and when it moves. */
 import { describe, expect, test } from "vitest";
+import { failureMessage } from "../../../../src/i18n/error-message.ts";
 import {
   type ChoiceEvent,
   errorOfRefusal,
@@ -190,6 +191,16 @@ describe("moving", () => {
     expect([step(ANSWERED), choice.id]).toEqual([[], temporary]);
     step(announced(UNRELATED));
     expect([staySilent(), choice.id]).toEqual([1, UNRELATED]);
+  });
+
+  test.each([
+    ["an unrelated", UNRELATED, /does not have the data.*backup before you/, /没有预期集群的数据.*备份/],
+    ["a restored", RESTORED, /was restored or rescued(?!.*backup)/, /恢复或抢救出来的(?!.*备份)/],
+  ])("WRONG_CLUSTER says what %s cluster means for the data", (_, found, english, chinese) => {
+    const error = errorOfRefusal(clientOf(OWN, { isNamed: true }).choice, leaderOf(found));
+    expect(error.message).toMatch(english);
+    expect(failureMessage("en", error)).toMatch(english);
+    expect(failureMessage("zh", error)).toMatch(chinese);
   });
 
   test("a refusal is WRONG_CLUSTER only once it is clear that the client stays", () => {

@@ -179,3 +179,17 @@ test("a node remembers at most 1,000 expired leases, and lists the latest five",
   expect(count).toBe(1000);
   expect(items.map(({ client }) => client)).toEqual([1199, 1198, 1197, 1196, 1195].map((at) => `web-${at}`));
 });
+
+test.each([
+  ["prefixes", { prefixes: ["_graft/", "z/", "a/"], keys: ["mode"] }, ["boss"], "a/"],
+  ["keys", { prefixes: ["_graft/"], keys: ["mode", "z", "a"] }, ["boss"], "a"],
+  ["elections", { prefixes: ["_graft/"], keys: ["mode"] }, ["boss", "z", "a"], "a"],
+])("at the limit watchers, the example for a client that leaks %s is the newest of them", (_, many, names, watched) => {
+  const leader = new StoreLeader();
+  leader.create("shop", { watchers: 5 });
+  const first = leader.read("shop", { watch: { prefix: "" } }, 500);
+  leader.settle();
+  leader.read("shop", { watchMany: { ...many, after: [first.result?.watch?.cursor ?? {}] } }, 5000);
+  for (const name of names) leader.read("shop", { observeElection: { name } }, 5000);
+  expect(findingsOf(leader).limits?.items).toMatchObject([{ limit: "watchers", usedByClient: 5, watched }]);
+});

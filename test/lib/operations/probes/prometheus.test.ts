@@ -35,6 +35,7 @@ const sampleWith = (report: Partial<NodeReport> = {}): NodeSample => ({
     { ...REPORT, ...report },
     {
       version: "1.2.3",
+      expectedClusters: ["c2", "c3"].map((clusterId) => ({ clusterId, durationMs: 60_000 })),
       store: { keys: 21, bytes: 22, quotaBytes: 23, leases: 24, holders: 25, waiters: 26 },
       namespaces: {
         count: 30,
@@ -141,6 +142,7 @@ const METRICS: readonly (readonly [name: string, type: string, value: number | S
   ["node_info", "gauge", { '{id="n1",version="1.2.3"}': 1 }],
   ["alarm", "gauge", ALARMS],
   ["diverged_index", "gauge", { '{member="n3"}': 46 }],
+  ["other_clusters_expected", "gauge", 2],
   ["leader_changes_seen_total", "counter", 51],
   ["leader_changes_total", "counter", { '{cause="crash"}': 52 }],
   ["proposals_committed_total", "counter", 64],

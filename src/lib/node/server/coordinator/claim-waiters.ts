@@ -46,7 +46,7 @@ export class ClaimWaiters {
 
   *heldObservers(): Generator<HeldWatch> {
     for (const { reply, topics } of this.#observers.all())
-      yield { sender: reply.sender, count: 1, watched: topics[0] ?? "" };
+      yield { sender: reply.sender, kind: "election", count: 1, watched: topics[0] ?? "" };
   }
 
   awaitClaim(leaseId: string, id: number, reply: StoreReply): void {

@@ -10,7 +10,7 @@
  */
 import type { HeldWatch } from "../../../operations/application/survey.ts";
 import type { History } from "../../../store/history.ts";
-import { textOf } from "../../../store/keys/bytes.ts";
+import { type ByteString, textOf } from "../../../store/keys/bytes.ts";
 import { WATCH_MANY_PREFIXES_MAX } from "../../../store/limits.ts";
 import { PrefixSet } from "../../../store/prefix-set.ts";
 import { PrefixTree } from "../../../store/prefix-tree.ts";
@@ -25,6 +25,8 @@ import type { StoreReply } from "./reply.ts";
 interface Watcher extends HeldQuery {
   /** The number of watches, as the limit `watchers` counts them. */
   readonly count: number;
+  /** In the order of the request, in which a client puts its oldest watch first. */
+  readonly watched: Readonly<Record<"prefix" | "key", readonly ByteString[]>>;
   /** The position up to which the watcher is known to have no changes. */
   position: number;
   /** Returns the result from a position on, which the history may no longer cover. */
@@ -59,8 +61,6 @@ const idTopic = (id: string): string => `\u0100${id}`;
 
 /** The topic of the watchers of one key. It cannot be taken for a prefix either. */
 const keyTopic = (key: string): string => `\u0101${key}`;
-
-const watchedBy = (topic: string): string => textOf(topic.replace(keyTopic(""), ""));
 
 const topicsOf = ({ sorted, keys }: PrefixSet): string[] => [...sorted, ...Array.from(keys, keyTopic)];
 
@@ -100,8 +100,12 @@ export class Watchers {
   }
 
   *held(): Generator<HeldWatch> {
-    for (const { reply, count, topics } of this.#held.all())
-      yield { sender: reply.sender, count, watched: watchedBy(topics[0] ?? "") };
+    for (const { reply, watched } of this.#held.all())
+      for (const kind of ["prefix", "key"] as const) {
+        const newest = watched[kind].at(-1);
+        if (newest === undefined) continue;
+        yield { sender: reply.sender, kind, count: watched[kind].length, watched: textOf(newest) };
+      }
   }
 
   serve(query: Decoded<Watch>, reply: StoreReply, nowMs: number): void {
@@ -121,10 +125,19 @@ export class Watchers {
       const listing = { prefix, position, listed, messageBytesMax: this.#deps.messageBytesMax() };
       return reply.send({ watch: nextPage(keys, history, listing) });
     }
-    const prefixes = exact ? new PrefixSet([], [prefix]) : new PrefixSet([prefix]);
+    const watched = exact ? { prefix: [], key: [prefix] } : { prefix: [prefix], key: [] };
+    const prefixes = new PrefixSet(watched.prefix, watched.key);
     const resultFrom = (from: number): WatchResult =>
       history.covers(from) ? changesAfter(history, from, prefixes, false) : reset(history);
-    const watcher = { topics: topicsOf(prefixes), count: 1, position, resultFrom, untilMs: reply.untilMs, reply };
+    const watcher = {
+      topics: topicsOf(prefixes),
+      count: 1,
+      watched,
+      position,
+      resultFrom,
+      untilMs: reply.untilMs,
+      reply,
+    };
     this.#answerOrHold(history, watcher, nowMs);
   }
 
@@ -135,10 +148,11 @@ export class Watchers {
     checkRange("the number of prefixes", count, 1, WATCH_MANY_PREFIXES_MAX);
     checkRange("the number of cursors", after.length, 1, count);
     checkRange("the length of id", id.length, 0, ID_LENGTH_MAX);
-    const prefixes = new PrefixSet(
-      query.prefixes.map((prefix) => checkedNameBytes("prefix", prefix, 0)),
-      query.keys.map((key) => checkedNameBytes("key", key)),
-    );
+    const watched = {
+      prefix: query.prefixes.map((prefix) => checkedNameBytes("prefix", prefix, 0)),
+      key: query.keys.map((key) => checkedNameBytes("key", key)),
+    };
+    const prefixes = new PrefixSet(watched.prefix, watched.key);
     // The client has given the earlier request up, so that one is answered without any progress.
     for (const { reply: earlier } of this.#released(this.#held.take(idTopic(id)))) earlier.send({ watch: {} });
     if (history === null || !after.every((cursor) => history.accepts(cursor))) return reply.send({ watch: RESET });
@@ -146,7 +160,7 @@ export class Watchers {
       history.covers(from) ? changesAfter(history, from, prefixes, true) : RESET;
     const position = Math.min(...after.map((cursor) => cursor.position));
     const topics = id === "" ? topicsOf(prefixes) : [...topicsOf(prefixes), idTopic(id)];
-    const watcher = { topics, count, position, resultFrom, untilMs: reply.untilMs, reply };
+    const watcher = { topics, count, watched, position, resultFrom, untilMs: reply.untilMs, reply };
     this.#answerOrHold(history, watcher, nowMs);
   }
 
