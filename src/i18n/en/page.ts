@@ -376,6 +376,8 @@ export const PAGE_EN = {
     "Each node has one vote in a term, and writes it to disk before it answers. With {majority} of {size} {size|vote|votes}, {leader} is the leader, and nobody else can be.",
   "story.election.5":
     "{leader} appends an empty entry, the no-op, and commits it once a majority has stored it. From now on, its heartbeats keep the others from starting an election.",
+  "story.noCommit":
+    "{leader} appends an empty entry, the no-op. It can commit the entry only once a majority has stored it, and the recording does not show that.",
   "story.crash": "Leader crash",
   "story.crash.1":
     "{old} leads term {oldTerm}. Each of its heartbeats refills the election timers, which are the arcs around the followers. Next, {old} will crash.",
@@ -384,7 +386,7 @@ export const PAGE_EN = {
   "story.crash.3":
     "A node votes only for a candidate whose log is at least as new as its own. With {majority} {majority|vote|votes}, {leader} must therefore have every committed entry.",
   "story.crash.4":
-    "{leader} commits an entry of its own term, and the cluster takes writes again. In real time, all of this took {outage} ms.",
+    "{leader} commits an entry of its own term, and the cluster takes writes again. In real time, no write could commit for {outage}.",
   "story.crash.5":
     "{old} has restarted from its disk. It has seen the higher term {term}, follows {leader}, and has received the entry that it missed.",
   "story.partition": "Partition",

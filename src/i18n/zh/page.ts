@@ -368,6 +368,7 @@ export const PAGE_ZH = {
   "story.election.4":
     "每个节点在一个任期里只有一票，而且先写入磁盘再应答。{leader} 得到 {size} 票中的 {majority} 票，成为领导者，别的节点不可能同时当选。",
   "story.election.5": "{leader} 追加一个空操作，多数节点保存之后就将它提交。从此，它靠心跳让其他节点不再发起选举。",
+  "story.noCommit": "{leader} 追加一个空操作。要等多数节点保存之后才能提交，而记录里没有这一步。",
   "story.crash": "领导者崩溃",
   "story.crash.1":
     "{old} 是任期 {oldTerm} 的领导者。它的每次心跳都会重置选举计时器，也就是跟随者周围的圆弧。下一步，{old} 将会崩溃。",
@@ -375,7 +376,7 @@ export const PAGE_ZH = {
     "{old} 已经崩溃，下面是回放。{leader} 从 NATS 或自己的计时器得知领导者已不在，于是在任期 {term} 参选。",
   "story.crash.3":
     "节点只会投票给日志不比自己旧的候选人。因此，得到 {majority} 票的 {leader} 必定拥有全部已提交的条目。",
-  "story.crash.4": "{leader} 提交了自己任期内的一个条目，集群重新接受写入。整个过程实际只用了 {outage} 毫秒。",
+  "story.crash.4": "{leader} 提交了自己任期内的一个条目，集群重新接受写入。写入实际中断了 {outage}。",
   "story.crash.5": "{old} 已从磁盘重启。它发现了更高的任期 {term}，转而跟随 {leader}，并补上了错过的条目。",
   "story.partition": "网络分区",
   "story.partition.1": "所有日志一致，领导者是 {old}。下一步，{old} 将与其他节点断开，随后收到三次写入。",

@@ -10,7 +10,7 @@ import type { Measurements } from "../../lib/operations/diagnostics/trace/sampli
 import type { EntryView, TraceRecord } from "../../lib/raft/ports/trace.ts";
 import { FirstCommits } from "./first-commits.ts";
 import { GapFinder, touchesGap } from "./gaps.ts";
-import { DashboardHistory, electionIntervals } from "./history.ts";
+import { DashboardHistory } from "./history.ts";
 import {
   type About,
   type AlarmsMessage,
@@ -32,7 +32,7 @@ import { SampleBuilder } from "./sample-builder.ts";
 /** How often the nodes' records are collected and sent. */
 export const FEED_PERIOD_MS = 100;
 
-/** A page that connects receives the records of this recent time, and those of earlier elections. */
+/** A page that connects receives the records of this recent time, and those of the start and of earlier elections. */
 const RECENT_MS = 10_000;
 const RECORDS_MAX = 4000;
 const ENTRIES_MAX = 200;
@@ -222,6 +222,6 @@ export class Feed {
   }
 
   #prune(nowMs: number): void {
-    this.history.prune(nowMs - RECENT_MS, electionIntervals(this.leaderships), RECORDS_MAX);
+    this.history.prune(nowMs - RECENT_MS, this.history.replayIntervals(this.leaderships), RECORDS_MAX);
   }
 }

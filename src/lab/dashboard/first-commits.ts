@@ -24,14 +24,15 @@ export class FirstCommits {
   }
 
   /** The records of each node must be added in the order of their times. */
-  add({ node, atMs, view }: TraceRecord): void {
+  add({ node, atMs, view, isKey }: TraceRecord): void {
     if (view === undefined) return;
     const { role, term, last, commit } = view;
     const waiting = this.#waitingByNode.get(node);
     this.#waitingByNode.delete(node);
     if (role === "candidate" || role === "preCandidate") this.#waitingByNode.set(node, { term, atMs, index: null });
-    // After a break in the records, the commit may have happened at any time in that break.
-    if (role !== "leader" || waiting?.term !== term || atMs - waiting.atMs > OBSERVED_FOR_MS) return;
+    if (role !== "leader" || waiting?.term !== term) return;
+    // A key record is made at the change itself. Any other one may show what has happened in a break of the records.
+    if (!isKey && atMs - waiting.atMs > OBSERVED_FOR_MS) return;
     const index = waiting.index ?? last;
     const isDone = commit >= index;
     if (!isDone) this.#waitingByNode.set(node, { term, atMs, index });

@@ -46,6 +46,15 @@ function countUpTo(records: readonly TraceRecord[], atMs: number): number {
   return low;
 }
 
+/**
+ * Returns the record at which a node began the round of pre-votes that `records` end in, if they end in one. A node
+ * that starts before the others asks in vain several times.
+ */
+function lastPreVote(records: readonly TraceRecord[]): TraceRecord | undefined {
+  const from = records.findLastIndex(({ view }) => view !== undefined && view.role !== "preCandidate") + 1;
+  return records.slice(from).findLast(({ node, view, isKey }) => isKey && view?.votes.every((id) => id === node));
+}
+
 export const byName = new Intl.Collator("en", { numeric: true }).compare;
 
 export class DashboardHistory {
@@ -92,24 +101,41 @@ export class DashboardHistory {
 
   /**
    * Returns the moments of an election, or null if its messages were not recorded. It begins with the failure of the
-   * old leader, and ends when the new leader has committed its first entry.
+   * old leader, and ends when the new leader has committed its first entry. The moments come from the winner's own
+   * records, because a busy host reports the election late.
    */
   election({ leader, term, fromMs, outageFromMs, firstCommit }: Leadership): ElectionMoments | null {
-    const startMs = Math.max(outageFromMs, fromMs - ELECTION_MS_MAX);
-    const own = this.between(startMs - MARGIN_MS, fromMs + WIN_RECORDED_MS).filter(({ node }) => node === leader);
-    const first = (role: string, inTerm: number): TraceRecord | undefined =>
-      own.find(({ view }) => view?.role === role && view.term === inTerm);
-    const candidate = first("candidate", term);
-    const won = first("leader", term);
+    const records = this.#byNode.get(leader) ?? [];
+    const own = records.slice(0, countUpTo(records, fromMs + WIN_RECORDED_MS));
+    const first = (role: string): TraceRecord | undefined =>
+      own.find(({ view }) => view?.role === role && view.term === term);
+    const candidate = first("candidate");
+    const won = first("leader");
     if (candidate === undefined || won === undefined) return null;
-    const preVoteMs = (first("preCandidate", term - 1) ?? candidate).atMs;
+    const preVoteMs = (lastPreVote(own.slice(0, own.indexOf(candidate))) ?? candidate).atMs;
     return {
-      startMs: Math.min(startMs, preVoteMs) - 1,
+      startMs: Math.min(Math.max(outageFromMs, won.atMs - ELECTION_MS_MAX), preVoteMs) - 1,
       preVoteMs,
       candidateMs: candidate.atMs,
       wonMs: won.atMs,
       endMs: firstCommit?.isDone ? firstCommit.atMs : won.atMs,
     };
+  }
+
+  /**
+   * Returns the intervals that stay available for a replay: the first election, the latest ones, and the cluster's
+   * start, which is all the time before the first election.
+   */
+  replayIntervals(leaderships: readonly Leadership[]): TimeRange[] {
+    const elections = leaderships
+      .filter((_, at) => at === 0 || at >= leaderships.length - ELECTIONS_KEPT)
+      .map((leadership): TimeRange => {
+        // The winner's records may arrive after those of its voters.
+        const reported = { startMs: leadership.fromMs - ELECTION_MS_MAX, endMs: leadership.fromMs };
+        const { startMs, endMs } = this.election(leadership) ?? reported;
+        return [startMs - MARGIN_MS, endMs + MARGIN_MS];
+      });
+    return [...elections, [Number.NEGATIVE_INFINITY, elections[0]?.[0] ?? Number.POSITIVE_INFINITY]];
   }
 
   /** Returns the last moment before any node campaigns for the first leadership. */
@@ -133,7 +159,7 @@ export class DashboardHistory {
         kept.add(viewAt).add(from - 1);
         const isCrowded = until - from > share / pinned.length;
         for (let at = from; at < until && kept.size < share; at += 1)
-          if (!isCrowded || records[at]?.isKey === true) kept.add(at);
+          if (!isCrowded || records[at]?.isKey === true || records[at]?.status !== undefined) kept.add(at);
       };
       for (const [fromMs, untilMs] of pinned)
         keep(Math.min(cut, countUpTo(records, fromMs)), Math.min(cut, countUpTo(records, untilMs)));
@@ -148,18 +174,9 @@ export class DashboardHistory {
 
 export interface ElectionMoments {
   readonly startMs: number;
-  /** When the winner asked for pre-votes. It equals `candidateMs` if the winner skipped the pre-vote. */
+  /** When the winner last asked for pre-votes. It equals `candidateMs` if the winner skipped the pre-vote. */
   readonly preVoteMs: number;
   readonly candidateMs: number;
   readonly wonMs: number;
   readonly endMs: number;
 }
-
-/** Returns the intervals of the first election and of the latest ones, which stay available for a replay. */
-export const electionIntervals = (all: readonly Leadership[]): TimeRange[] =>
-  all
-    .filter((_, at) => at === 0 || at >= all.length - ELECTIONS_KEPT)
-    .map(({ fromMs, outageFromMs, firstCommit }) => [
-      Math.max(outageFromMs, fromMs - ELECTION_MS_MAX) - MARGIN_MS,
-      (firstCommit?.isDone ? firstCommit.atMs : fromMs) + MARGIN_MS,
-    ]);

@@ -59,13 +59,15 @@ export class LabObserver {
   start(cluster: Cluster, timing: Timing): void {
     this.#running = { cluster, timing };
     this.#feed.record(cluster.nodeIds.map((node) => ({ atMs: 0, node, status: "starting" })));
+    // A majority may have elected a leader before the last node has started.
+    if (this.#feed.hasLeaderships) this.#scheduleFirstCollection(FIRST_COLLECTIONS_MAX);
   }
 
   event(event: ClusterEvent, atMs: number): void {
     const feed = this.#feed;
     switch (event.type) {
       case "leaderChange":
-        if (this.#cancelFirstCollection === null) this.#scheduleFirstCollection(FIRST_COLLECTIONS_MAX);
+        if (this.#running !== null && !feed.hasLeaderships) this.#scheduleFirstCollection(FIRST_COLLECTIONS_MAX);
         return feed.leaderElected(event.node, event.term, atMs);
       case "stateChange":
         return event.from === "leader" ? feed.leaderLost(event.node, atMs) : undefined;
@@ -150,7 +152,7 @@ export class LabObserver {
   async #collectFirstElection(attempts: number): Promise<void> {
     await this.collect();
     if (this.#stopTicking !== null || this.#running === null) return;
-    const isWaiting = this.#feed.leaderships[0]?.firstCommit?.isDone === false;
+    const isWaiting = this.#feed.leaderships[0]?.firstCommit?.isDone !== true;
     if (isWaiting && attempts > 1) this.#scheduleFirstCollection(attempts - 1);
     else this.#stopTracing();
   }

@@ -129,6 +129,8 @@ export type PanelName = "logs" | "store" | "charts" | "events" | "jobs";
 /** What the page shows for one step of a story. The sentence has the key `story.<name>.<step>`. */
 export interface Scene {
   readonly values: Readonly<Record<string, string | number>>;
+  /** Replaces the step's sentence, if that would not be true. */
+  readonly sentence?: "story.noCommit";
   /** The panel that the sentence is about. Without one, it is about the ring. */
   readonly panel?: PanelName;
   /** The interval to replay in slow motion. Without it, the page shows the present. */

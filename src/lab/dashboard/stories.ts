@@ -6,6 +6,7 @@ import { hasCode } from "../../lib/client/calls/store-access.ts";
 import { TRAILING_ENTRIES } from "../../lib/raft/core/state.ts";
 import type { TraceRecord } from "../../lib/raft/ports/trace.ts";
 import { storeCommands } from "../../lib/wire/store-codec.ts";
+import { formatOutage } from "./outage.ts";
 import { PausableClient } from "./pausable-client.ts";
 import type { PanelName, Scene, StoryName } from "./protocol.ts";
 import { StoryFailure, type StoryTools } from "./story-tools.ts";
@@ -31,10 +32,11 @@ const replay = (values: Scene["values"], fromMs: number, untilMs: number): Scene
 const majorityOf = (size: number): number => Math.floor(size / 2) + 1;
 
 async function* election(tools: StoryTools): AsyncGenerator<Scene, void> {
-  const first = await tools.until(() => tools.feed.leaderships[0]);
+  const hasAllRecords = (): boolean => !tools.feed.history.nodesAt(tools.nowMs()).some(({ isStarting }) => isStarting);
+  const first = await tools.until(() => hasAllRecords() && tools.feed.leaderships[0]);
   const moments = tools.feed.history.election(first);
   if (moments === null) throw new StoryFailure("story.failed.notRecorded");
-  const { startMs, preVoteMs, candidateMs, wonMs, endMs } = moments;
+  const { startMs, preVoteMs, candidateMs, wonMs } = moments;
   const size = tools.feed.history.nodesAt(wonMs).length;
   const values = { leader: first.leader, term: first.term, size, majority: majorityOf(size) };
   const quietMs = tools.feed.history.beforeFirstCampaign(moments);
@@ -42,7 +44,10 @@ async function* election(tools: StoryTools): AsyncGenerator<Scene, void> {
   yield replay(values, Math.max(quietMs, startMs), preVoteMs);
   yield replay(values, preVoteMs, candidateMs);
   yield replay(values, candidateMs, wonMs);
-  yield replay(values, wonMs, endMs);
+  // The commit may have happened while the reader was at the earlier steps.
+  const commit = tools.feed.leaderships[0]?.firstCommit;
+  if (commit?.isDone) yield replay(values, wonMs, commit.atMs);
+  else yield { ...replay(values, wonMs, wonMs), sentence: "story.noCommit" };
 }
 
 async function* crash(tools: StoryTools): AsyncGenerator<Scene, void> {
@@ -50,9 +55,10 @@ async function* crash(tools: StoryTools): AsyncGenerator<Scene, void> {
   yield { values: { old, oldTerm } };
   try {
     await tools.inject({ type: "crash", nodes: [old] });
-    const { leader, term, startMs, candidateMs, wonMs, endMs } = await tools.electionAfter(oldTerm);
+    const next = await tools.electionAfter(oldTerm);
+    const { leader, term, startMs, candidateMs, wonMs, endMs } = next;
     const majority = majorityOf(tools.cluster.nodeIds.length);
-    const values = { old, leader, term, majority, outage: Math.round(endMs - startMs) };
+    const values = { old, leader, term, majority, outage: formatOutage(next) };
     yield replay(values, startMs, candidateMs);
     yield replay(values, candidateMs, wonMs);
     yield replay(values, wonMs, endMs);

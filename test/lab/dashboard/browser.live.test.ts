@@ -127,7 +127,10 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
 
     test("a new user crashes the leader, replays the election slowly, and sees why the winner won", async () => {
       const { node: old, term: oldTerm } = lastEvent("leaderChange");
-      await click("Crash the leader");
+      const posted: (string | null)[] = [];
+      page.on("request", (request) => request.url().includes("/command") && posted.push(request.postData()));
+      // A double click counts once.
+      await page.getByRole("button", { name: "Crash the leader" }).dblclick();
       await expect.poll(() => lastEvent("why").why.previous).toBe(old);
       const { leader, term } = lastEvent("why").why;
       await shows("#why-title").toBe(`Why ${leader} won term ${term}`);
@@ -137,6 +140,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await shows(".ballots .down b").toBe(old);
       await count(".outages i").toBeGreaterThan(0);
       await shows(".faults span").toBe(`crash ${old}`);
+      expect(posted).toEqual(["crash leader"]);
 
       await page.getByLabel("Speed").selectOption("4");
       await click("Replay slowly");
@@ -391,6 +395,10 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
     test('the guided demo "Leader crash" shows a new leader, and leaving a demo heals its faults', async () => {
       const { leader: old } = await status();
       await story("Leader crash", async (step) => {
+        if (step === 4) {
+          const [, time] = /could commit for (.+)\.$/.exec(await page.locator("#story-text").innerText()) ?? [];
+          await shows("#why .chips li").toContain(`No writes for ${time}|`);
+        }
         if (step !== 3) return;
         await shows("#ring .down .id").toBe(old);
         await shows("#ring .leader .id").toBe(lastEvent("leaderChange").node);

@@ -131,6 +131,24 @@ test.each([
   expect(calls).toEqual([...Array(collections).fill("trace"), "stopTrace"]);
 });
 
+test("without a page, the dashboard collects a first election that ended before the last node had started", async () => {
+  const { calls, timers, cluster, environment } = fakes();
+  const observer = new LabObserver(new Feed(() => {}), environment);
+  async function fireTimers(): Promise<void> {
+    const due = [...timers];
+    timers.clear();
+    for (const fire of due) fire();
+    await setImmediate();
+  }
+  observer.event({ type: "leaderChange", node: "n1", term: 1 } as never, 100);
+  await fireTimers();
+  observer.start(cluster, DEFAULT_TIMING);
+  // The leader's first answer holds no records, so it is asked again.
+  await fireTimers();
+  await fireTimers();
+  expect(calls).toEqual(["trace", "trace"]);
+});
+
 test("a dashboard that takes no commands starts neither background writes nor a guided demo", async () => {
   const { timers, cluster, environment } = fakes();
   const sent: string[] = [];

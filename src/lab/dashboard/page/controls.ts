@@ -43,6 +43,8 @@ export function actionsView({ model, player, choice, command, act }: Context): V
       label("action.add"),
     ),
   );
+  // A double click counts once. Its second click would crash the new leader, add another node, or stop the writes.
+  element.addEventListener("click", (event) => event.detail > 1 && event.stopPropagation(), { capture: true });
   return {
     element: named(element, "action.label"),
     show() {

@@ -1,6 +1,6 @@
 /** What the page knows about the cluster. All of it comes from the server's stream, and all of it is bounded. */
 import type { EntryView } from "../../../lib/raft/ports/trace.ts";
-import { DashboardHistory, electionIntervals, type NodeAt, type TimeRange } from "../history.ts";
+import { DashboardHistory, type NodeAt, type TimeRange } from "../history.ts";
 import {
   type About,
   type AlarmsMessage,
@@ -131,7 +131,7 @@ export class Model {
 
   #prune(): void {
     this.#prunedAtMs = this.#serverMs;
-    const pinned = [...(this.pinned === null ? [] : [this.pinned]), ...electionIntervals(this.leaderships)];
+    const pinned = [...(this.pinned === null ? [] : [this.pinned]), ...this.history.replayIntervals(this.leaderships)];
     this.history.prune(this.#serverMs - RECENT_MS, pinned, RECORDS_MAX);
   }
 }

@@ -23,7 +23,7 @@ export function storyListView({ model, act }: Context): View {
 function sentenceOf({ name, step, scene, failure }: StoryMessage): string {
   if (failure !== null) return failure[language];
   if (scene === null) return t("story.busy");
-  return fill(PAGE_CATALOGS[language][`story.${name}.${step}` as PageKey], scene.values) ?? "";
+  return fill(PAGE_CATALOGS[language][scene.sentence ?? (`story.${name}.${step}` as PageKey)], scene.values) ?? "";
 }
 
 /** A small window cannot show the ring and the panels together. A panel is shown from its top. */

@@ -1,6 +1,7 @@
 /** Finds the bands and the outages that the timeline draws. Neither reaches into a gap. */
 import { liesInGap, observedParts } from "../gaps.ts";
 import type { TimeRange } from "../history.ts";
+import { outageUntilMs } from "../outage.ts";
 import type { Leadership } from "../protocol.ts";
 import type { Model } from "./model.ts";
 
@@ -18,12 +19,6 @@ export const bandsOf = ({ leaderships, gaps, latestMs }: Model): Band[] =>
     const ranges: TimeRange[] = needsMark ? [[fromMs, fromMs], ...parts] : parts;
     return ranges.map((range) => ({ term, leader, fromMs: range[0], untilMs: range[1] }));
   });
-
-/**
- * Returns the end of the time without writes before a new leader. Its start is counted back from the report of the
- * election, so it must not end before that report, which a busy command may receive after the first commit.
- */
-export const outageUntilMs = ({ fromMs, firstCommit }: Leadership): number => Math.max(fromMs, firstCommit?.atMs ?? 0);
 
 /** Returns the intervals in which no write could commit: until a new leader's first commit, or under a stuck leader. */
 export function outagesOf({ leaderships, samples, gaps, latestMs }: Model): TimeRange[] {

@@ -2,6 +2,7 @@
 import { formatSpan } from "../../../i18n/format.ts";
 import type { PlainPageKey } from "../../../i18n/page-messages.ts";
 import { touchesGap } from "../gaps.ts";
+import { formatOutage } from "../outage.ts";
 import type { Leadership } from "../protocol.ts";
 import { ballotsOf, type ShownBallot } from "./ballots.ts";
 import type { Context, View } from "./context.ts";
@@ -9,7 +10,6 @@ import { button, type Child, html, icon, label, named, rebuild, set, setText } f
 import type { Model } from "./model.ts";
 import { shortIndexInText, shortTerm, tooltipFor } from "./short-numbers.ts";
 import { language, t } from "./text.ts";
-import { outageUntilMs } from "./timeline-ranges.ts";
 
 function causeOf({ why, cause, fromMs }: Leadership): string {
   if (why === null || cause === null) return t(fromMs === 0 ? "why.before" : "why.unexplained");
@@ -35,8 +35,7 @@ function outageOf(leadership: Leadership, { leaderships, gaps }: Model): string 
   // If the previous leader has never committed, the outage may have begun before its term.
   const previous = leaderships.findLast((one) => one.term < term);
   const isWhole = firstCommit?.isDone === true && previous?.firstCommit?.isDone !== false;
-  const time = formatSpan(outageUntilMs(leadership) - outageFromMs);
-  return t(isWhole ? "why.outage" : "why.outageAtLeast", { time });
+  return t(isWhole ? "why.outage" : "why.outageAtLeast", { time: formatOutage(leadership) });
 }
 
 function evidenceOf({ why, steppedDown }: Leadership, outage: string | null): string[] {
