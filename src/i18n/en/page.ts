@@ -8,9 +8,13 @@ export const PAGE_EN = {
   "header.theme": "Switch between light and dark",
   "notice.alarm": "Alarm: {text}",
   "notice.connecting": "Connecting to the cluster…",
-  "notice.refused": "This address lacks its secret. Open the full address that the command printed.",
+  "notice.noSecret": "This address lacks its secret. Open the full address that the command printed.",
+  "notice.otherSecret":
+    "This address is not that of the running command. Each run prints a new address, so open the latest one.",
   "notice.silent": "The command is not responding. It is suspended or hung.",
   "notice.over": "The command has stopped. Its next run prints a new address.",
+  "request.failed": "The request has failed. {reason}",
+  "request.waits": "The command is not responding. It will get this request if it resumes.",
   "blind.permission":
     "NATS does not let this user trace the nodes, so messages, timers, logs and the store are not shown. Log in as the operator, with the permissions of examples/nats-server.conf.",
   "blind.unanswered":
@@ -257,6 +261,9 @@ export const PAGE_EN = {
   "store.value": "Value",
   "store.revision": "Revision",
   "store.bytes": "{count} {count|byte|bytes} of binary data",
+  "store.readOn": "Read on",
+  "store.rest": "The value has {count} {count|byte|bytes}. The command graft kv get prints all of it.",
+  "store.allKeys": "All keys",
   "store.noKeys": "There are no such keys.",
   "store.put": "Write",
   "store.locks": "Locks",
@@ -294,6 +301,7 @@ export const PAGE_EN = {
   "timeline.band": "{leader} · term {term}",
 
   "lesson.label": "Lessons",
+  "lesson.unknown": "The link names an unknown lesson, so this is the first one.",
   "replay.previous": "Previous",
   "replay.next": "Next: {title}",
   "replay.keys": "Keys: ← → or PageUp, PageDown",

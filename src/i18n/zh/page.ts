@@ -8,9 +8,12 @@ export const PAGE_ZH = {
   "header.theme": "切换浅色或深色",
   "notice.alarm": "告警：{text}",
   "notice.connecting": "正在连接集群……",
-  "notice.refused": "这个地址缺少密钥，请打开命令行里显示的完整地址。",
+  "notice.noSecret": "这个地址缺少密钥，请打开命令行里显示的完整地址。",
+  "notice.otherSecret": "这个地址不属于正在运行的命令。命令每次启动都会显示新的地址，请打开最新的那个。",
   "notice.silent": "命令没有响应：它已被挂起或卡住。",
   "notice.over": "命令已经结束。下次启动时会显示新的地址。",
+  "request.failed": "请求失败。{reason}",
+  "request.waits": "命令没有响应。如果它恢复运行，就会收到这个请求。",
   "blind.permission":
     "NATS 不允许这个用户追踪节点，因此看不到消息、计时器、日志和存储。请以运维用户的身份登录，所需权限见 examples/nats-server.conf。",
   "blind.unanswered":
@@ -254,6 +257,9 @@ export const PAGE_ZH = {
   "store.value": "值",
   "store.revision": "版本",
   "store.bytes": "{count} 字节的二进制数据",
+  "store.readOn": "展开",
+  "store.rest": "这个值共有 {count} 字节，可以用 graft kv get 命令查看全部内容。",
+  "store.allKeys": "全部键",
   "store.noKeys": "没有这样的键。",
   "store.put": "写入",
   "store.locks": "锁",
@@ -291,6 +297,7 @@ export const PAGE_ZH = {
   "timeline.band": "{leader} · 任期 {term}",
 
   "lesson.label": "课程",
+  "lesson.unknown": "链接指向的课程不存在，这里显示的是第一课。",
   "replay.previous": "上一步",
   "replay.next": "下一个：{title}",
   "replay.keys": "也可以按 ←、→ 或 PageUp、PageDown 键",

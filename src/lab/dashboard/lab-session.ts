@@ -55,6 +55,10 @@ export class LabSession {
       nowMs: this.#environment.nowMs,
       collect: () => this.#observer.collect(),
       client: () => this.#connected(cluster),
+      filterStore: (prefix) => {
+        this.#observer.prefix = prefix;
+        this.#observer.namespace = "default";
+      },
     });
     this.#running = { cluster, about, stories };
     this.#observer.start(cluster, timing);
@@ -106,9 +110,7 @@ export class LabSession {
     if (action.type === "next") stories.next();
     if (action.type === "endStory") stories.end();
     if (action.type !== "story") return;
-    // Other writes would push the story's entries out of sight, and a filter would hide its keys.
-    this.#observer.prefix = "";
-    this.#observer.namespace = "default";
+    // Other writes would push the story's entries out of sight.
     this.#setWriting(false);
     stories.begin(action.name);
   }

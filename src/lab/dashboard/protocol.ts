@@ -133,6 +133,8 @@ export interface Scene {
   readonly sentence?: "story.noCommit";
   /** The panel that the sentence is about. Without one, it is about the ring. */
   readonly panel?: PanelName;
+  /** The filter of the Store tab during this step. */
+  readonly prefix?: string;
   /** The interval to replay in slow motion. Without it, the page shows the present. */
   readonly replay?: readonly [fromMs: number, untilMs: number];
 }
@@ -178,7 +180,8 @@ export type PageMessage =
   | EventLine
   | CommandAnswer;
 
-export const PREFIX_LENGTH_MAX = 256;
+/** A whole key fits, because the page reads a long value by filtering for its key. */
+export const PREFIX_LENGTH_MAX = 1024;
 
 /** The body of `POST /action`. */
 export type PageAction =

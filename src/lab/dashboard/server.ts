@@ -66,7 +66,7 @@ export interface Dashboard {
 
 const HOST = "127.0.0.1";
 const SECRET_BYTES = 16;
-const BODY_BYTES_MAX = 4096;
+const BODY_BYTES_MAX = 8192;
 const LINES_MAX = 200;
 /** The limit of unread bytes for one browser. */
 const BACKLOG_BYTES_MAX = 4 * 1024 * 1024;

@@ -8,7 +8,7 @@ import type { TraceRecord } from "../../lib/raft/ports/trace.ts";
 import { storeCommands } from "../../lib/wire/store-codec.ts";
 import { formatOutage } from "./outage.ts";
 import { PausableClient } from "./pausable-client.ts";
-import type { PanelName, Scene, StoryName } from "./protocol.ts";
+import type { Scene, StoryName } from "./protocol.ts";
 import { StoryFailure, type StoryTools } from "./story-tools.ts";
 
 type Story = (tools: StoryTools) => AsyncGenerator<Scene, void>;
@@ -22,7 +22,10 @@ export const isRecording = (name: StoryName): boolean => name === "election";
 /** One of these nodes can fail without stopping the cluster. */
 const NODES_MIN = 3;
 
-const live = (values: Scene["values"], panel: PanelName = "logs"): Scene => ({ values, panel });
+const live = (values: Scene["values"]): Scene => ({ values, panel: "logs" });
+
+/** A story that shows the store has a prefix of its own, so that no other keys push its keys out of sight. */
+const inStore = (values: Scene["values"], prefix: string): Scene => ({ values, panel: "store", prefix });
 
 const replay = (values: Scene["values"], fromMs: number, untilMs: number): Scene => ({
   values,
@@ -70,6 +73,8 @@ async function* crash(tools: StoryTools): AsyncGenerator<Scene, void> {
   }
 }
 
+const PARTITION_PREFIX = `${STORY_KEYS_PREFIX}partition/`;
+
 const putCommand = (key: string): Uint8Array =>
   storeCommands.encode({ transaction: { writes: [{ key, value: Buffer.from("lost") }] } });
 
@@ -82,25 +87,27 @@ const firstRecord = (tools: StoryTools, node: string, fromMs: number, check: (re
 async function* partition(tools: StoryTools): AsyncGenerator<Scene, void> {
   const { leader: old, term: oldTerm } = await tools.healthy(NODES_MIN);
   const { kv } = await tools.client();
-  await kv.put("demo/start", "kept");
+  await kv.put(`${PARTITION_PREFIX}start`, "kept");
   await tools.caughtUp(old);
   yield live({ old });
   try {
     await tools.inject({ type: "isolate", nodes: [old] });
     // These writes go to the old leader only. An ordinary client would repeat them at the new leader.
-    const lost = ["demo/p", "demo/q", "demo/r"].map((key) => tools.cluster.node(old).submitToStore(putCommand(key)));
+    const lost = ["p", "q", "r"].map((key) =>
+      tools.cluster.node(old).submitToStore(putCommand(PARTITION_PREFIX + key)),
+    );
     await Promise.all(lost);
     const { leader, term } = await tools.electionAfter(oldTerm);
     const values = { old, oldTerm, leader, term };
     yield live(values);
-    for (const key of ["demo/x", "demo/y"]) await kv.put(key, "kept");
+    for (const key of ["x", "y"]) await kv.put(PARTITION_PREFIX + key, "kept");
     yield live(values);
     const healedMs = tools.nowMs();
     await tools.endFault();
     const { commit } = await tools.until(() => tools.view(leader));
     const repaired = await firstRecord(tools, old, healedMs, ({ view }) => (view?.commit ?? 0) >= commit);
     yield { ...replay(values, healedMs, repaired.atMs), panel: "logs" };
-    yield live(values, "store");
+    yield inStore(values, PARTITION_PREFIX);
   } finally {
     await tools.endFault();
   }
@@ -140,8 +147,9 @@ async function* snapshot(tools: StoryTools): AsyncGenerator<Scene, void> {
   }
 }
 
-const LOCK = "demo/printer";
-const KEY = "demo/page";
+const FENCING_PREFIX = `${STORY_KEYS_PREFIX}fencing/`;
+const LOCK = `${FENCING_PREFIX}printer`;
+const KEY = `${FENCING_PREFIX}page`;
 const TTL_MS = 5000;
 
 async function* fencing(tools: StoryTools): AsyncGenerator<Scene, void> {
@@ -158,21 +166,21 @@ async function* fencing(tools: StoryTools): AsyncGenerator<Scene, void> {
     await alice.request(LOCK);
     const first = await tools.until(() => alice.token());
     await alice.put(KEY, "alice");
-    yield live({ first }, "store");
+    yield inStore({ first }, FENCING_PREFIX);
     const bob = await open("bob");
     await bob.request(LOCK);
-    yield live({}, "store");
+    yield inStore({}, FENCING_PREFIX);
     alice.pause();
-    yield live({ seconds: TTL_MS / 1000 }, "store");
+    yield inStore({ seconds: TTL_MS / 1000 }, FENCING_PREFIX);
     const second = await tools.until(() => bob.token());
     await bob.put(KEY, "bob");
-    yield live({ first, second }, "store");
+    yield inStore({ first, second }, FENCING_PREFIX);
     const error = await alice.put(KEY, "alice").then(
       () => new Error("the cluster accepted a write with an old fencing token"),
       (refusal: unknown) => refusal,
     );
     if (!hasCode(error, "LOCK_LOST")) throw error;
-    yield live({ first, second }, "store");
+    yield inStore({ first, second }, FENCING_PREFIX);
   } finally {
     await Promise.all(clients.map((client) => client.close()));
   }

@@ -93,6 +93,10 @@ export class StoryRunner {
   }
 
   #show(message: StoryMessage): void {
+    // Each step sets the filter again, because the user may have changed it. The filter ends with the steps.
+    const { scene } = this.#shown;
+    if (message.scene !== scene && (message.scene?.prefix ?? scene?.prefix) !== undefined)
+      this.#deps.filterStore(message.scene?.prefix ?? "");
     this.#shown = message;
     this.#deps.feed.set(message);
   }

@@ -19,6 +19,8 @@ export interface StoryDeps {
   /** Brings the feed up to date. */
   readonly collect: () => Promise<void>;
   readonly client: () => Promise<Graft>;
+  /** Sets the filter of the Store tab, in the namespace `default`. */
+  readonly filterStore: (prefix: string) => void;
 }
 
 type FailureKey = `story.failed.${"tooSmall" | "changed" | "timedOut" | "notRecorded"}`;

@@ -334,6 +334,56 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       }
     });
 
+    test("the Store tab tells keys apart that differ in invisible characters or at their end, and opens a long value", async () => {
+      const long = "k".repeat(1023);
+      const keys = [
+        "a\tb",
+        "a\nb",
+        "a  b",
+        "a b",
+        "a b ",
+        "a\u00a0b",
+        "a\u200bb",
+        "e\u0301",
+        `${long}1`,
+        `${long}2`,
+        "é",
+      ];
+      await graft.kv.transact({ write: keys.map((key) => ({ put: key, value: `${"v".repeat(5000)}end` })) });
+      await tab("Store");
+      await expect
+        .poll(() => page.locator("#keys td:first-child").allInnerTexts())
+        .toEqual(["a\\tb", "a\\n\nb", ...keys.slice(2, 5), "a\\u{a0}b", "a\\u{200b}b", "e\\u{301}", ...keys.slice(8)]);
+      await count("#keys .space").toBe(5);
+      await page
+        .locator("#keys tr", { hasText: `${long}2` })
+        .getByRole("button", { name: "Read on" })
+        .click();
+      await shows("#keys td").toMatch(/^k+2\|v{5000}end\|\d+$/);
+      await expectAccessible(page);
+      await graft.kv.put(`${long}2`, "v".repeat(40_000));
+      await shows("#keys td .note").toContain("40000 bytes");
+      await click("All keys");
+      await count("#keys tbody tr").toBe(keys.length);
+    });
+
+    test("a scrolled page shows that the command has stopped or was started again, and a control says that it has failed", async () => {
+      await page.setViewportSize({ width: 390, height: 664 });
+      await tab("Store");
+      await page.getByLabel("Key", { exact: true }).fill("a");
+      await cluster.stop();
+      await shows("#notices").toContain("The command has stopped");
+      await click("Write");
+      await shows("#toast.failed").toContain("The request has failed. The command has stopped");
+      expect(await page.evaluate(() => scrollY)).toBeGreaterThan(100);
+      expect((await page.locator("#notices").boundingBox()).y).toBe(0);
+
+      await serveGreeting(() => [], Number(new URL(cluster.url).port));
+      await shows("#notices").toContain("not that of the running command");
+      await click("Heal all");
+      await shows("#toast.failed").toContain("not that of the running command");
+    });
+
     test("a guided demo stops when the user changes the cluster, keeps the user's fault, and can be started again", async () => {
       const isAtStep = async (step: number) => {
         await shows(".progress").toContain(`Step ${step} of`);
@@ -409,9 +459,9 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await agreesWithApi();
     });
 
-    /** Fills the Store tab, and makes the window that of a projector at 150%. */
+    /** Fills the Store tab with keys before the stories' own, and makes the window that of a projector at 150%. */
     async function useProjector(): Promise<void> {
-      for (let at = 0; at < 8; at += 1) await graft.kv.put(`key-${at}`, "1");
+      await graft.kv.transact({ write: Array.from({ length: 60 }, (_, at) => ({ put: `demo/${at}`, value: "1" })) });
       await page.setViewportSize({ width: 853, height: 480 });
     }
 
@@ -421,9 +471,11 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
         if (step === 3) await shows("#logs .conflict small").toBe("p|q|r");
         if (step === 3) await expectAccessible(page);
         if (step === 4) await count("#logs .conflict").toBe(0);
-        if (step === 5) await shows("#keys td").toContain("demo/x|kept");
+        if (step === 5) await shows("#keys td").toContain("demo/partition/x|kept");
       });
-      expect(await Promise.all(["demo/p", "demo/y"].map(value))).toEqual(["", "kept"]);
+      expect(await Promise.all(["demo/partition/p", "demo/partition/y"].map(value))).toEqual(["", "kept"]);
+      await tab("Store");
+      await shows("#keys td").toMatch(/^demo\/0\|/);
     });
 
     test('the guided demo "Snapshot" makes a follower install a snapshot, on a projector', async () => {
@@ -439,13 +491,21 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
 
     test('the guided demo "Fencing token" shows that the write of a paused lock holder is refused, on a projector', async () => {
       await useProjector();
+      const others = Array.from({ length: 21 }, (_, at) => `a/${at}`);
+      for (const name of others) void graft.locks.request(name, ({ signal }) => once(signal, "abort")).catch(() => {});
+      await expect.poll(() => graft.locks.query({ prefix: "a/" })).toHaveLength(others.length);
       await story("Fencing token", async (step) => {
         if (step !== 2 && step !== 4) return;
         const [{ holders = [], waiters = [] } = {}] = await graft.locks.query({ prefix: "demo/" });
         expect([...holders, ...waiters].map(({ client }) => client)).toEqual(step === 2 ? ["alice", "bob"] : ["bob"]);
-        await shows("#locks .holder").toBe(`${holders[0]?.client} holds token ${holders[0]?.fencingToken}`);
+        await shows("#locks .lock:first-child .holder").toBe(
+          `${holders[0]?.client} holds token ${holders[0]?.fencingToken}`,
+        );
+        await shows("#keys td").toMatch(new RegExp(`^demo/fencing/page\\|${holders[0]?.client}\\|\\d+$`));
+        await shows("#leases .lease:first-child code").toBe(holders[0]?.client);
+        await page.getByLabel("Filter by prefix").fill("other");
       });
-      expect(await value("demo/page")).toBe("bob");
+      expect(await value("demo/fencing/page")).toBe("bob");
     });
 
     test("`graft dashboard` shows the same cluster and its next election, and offers no commands", async () => {
@@ -562,10 +622,12 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await expectAccessible(page);
     });
 
-    test("the page reports a wrong secret in its URL and a silent server, and connects when the URL is corrected", async () => {
+    test("the page reports a missing or wrong secret in its URL and a silent server, and connects when the URL is corrected", async () => {
       const server = await serveGreeting(() => [{ type: "trace", nowMs: 1, records: [], entries: [] }]);
-      const other = await open(`${server.url}0`);
+      const other = await open(new URL(server.url).origin);
       await shows("#notices", other).toContain("lacks its secret");
+      const stale = await open(`${server.url}0`);
+      await shows("#notices", stale).toContain("not that of the running command");
       await other.evaluate(`location.href = "${server.url}"`);
       await other.locator("#notices .silent").waitFor();
       server.trace({ type: "trace", nowMs: 2, records: [], entries: [] });

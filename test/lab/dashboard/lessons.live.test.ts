@@ -330,6 +330,40 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(384);
     });
 
+    test.each(["en-US", "zh-CN"])(
+      "a phone on its side below the browser's bar shows Next and all logs, in %s",
+      async (locale) => {
+        const device = { ...PHONE, ...STILL, viewport: { width: 844, height: 340 }, locale };
+        const page = await open(LESSONS_FILE, "#figure-8/8", device);
+        await expect.poll(() => page.evaluate(fitsScreen)).toBe(true);
+        expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(340);
+      },
+    );
+
+    test("a message is 44 px wide for a finger, and a tap where targets overlap opens the nearest", async () => {
+      const page = await open(LESSONS_FILE, "#figure-8/3", { ...SIDEWAYS, ...STILL, locale: "en-US" });
+      const tapMiddle = async (shape: Locator): Promise<void> => {
+        const { x, y, width, height } = await shape.boundingBox();
+        await page.touchscreen.tap(x + width / 2, y + height / 2);
+      };
+      for (const node of ["n2", "n3", "n4"]) {
+        const reply = page.getByRole("button", { name: `${node} → n5 reply to RequestVote` });
+        expect((await reply.locator(".reach").boundingBox()).width).toBeGreaterThanOrEqual(44);
+        await tapMiddle(reply.locator(".message"));
+        await shows(page, "#inspector li h3").toContain(`${node} → n5`);
+        await tapMiddle(page.locator(`#ring [data-node=${node}] .disc`));
+        await shows(page, "#inspector li h3").toContain(`n5 → ${node}`);
+      }
+    });
+
+    test("a link to an unknown lesson opens the first step of the first lesson, and says so", async () => {
+      const page = await open(LESSONS_FILE, "#figure-9/4", { ...DESKTOP, ...STILL });
+      await shows(page, "#step-position").toBe("Step 1 of 7");
+      await shows(page, "#toast").toContain("unknown lesson");
+      await pressRight(page);
+      await shows(page, "#toast").toBe("");
+    });
+
     test("on a projector the list of messages covers neither the ring nor the caption", async () => {
       const page = await open(LESSONS_FILE, "#figure-8/11", { ...PROJECTOR, ...STILL, locale: "en-US" });
       const ring = await page.locator("#ring").boundingBox();

@@ -61,10 +61,10 @@ export async function serveMessages(messages: readonly object[]): Promise<string
 }
 
 /** Returns a server that runs until the test ends. */
-export async function serveGreeting(greeting: () => PageMessage[]) {
+export async function serveGreeting(greeting: () => PageMessage[], port = 0) {
   const ignore = (): void => {};
   const server = await openDashboard({
-    port: 0,
+    port,
     language: "en",
     labels: {},
     onWatched: ignore,

@@ -126,7 +126,7 @@ test("a command arrives unchanged, and an oversized one is refused with 413", as
   const arrived = nextTyped();
   expect(await statusOf(`${base}command`, { method: "POST", headers, body: "put 名 value" })).toBe(204);
   await arrived;
-  expect(await statusOf(`${base}command`, { method: "POST", headers, body: "x".repeat(5000) })).toBe(413);
+  expect(await statusOf(`${base}command`, { method: "POST", headers, body: "x".repeat(9000) })).toBe(413);
   expect(typed).toEqual(["put 名 value"]);
 });
 
@@ -179,7 +179,7 @@ test("a malformed action is refused", async () => {
   const { base, secret, actions } = await served();
   const post = (body: string) =>
     statusOf(`${base}action`, { method: "POST", headers: { authorization: `Bearer ${secret}` }, body });
-  const long = JSON.stringify({ type: "prefix", prefix: "x".repeat(257) });
+  const long = JSON.stringify({ type: "prefix", prefix: "x".repeat(1025) });
   for (const body of ["", "null", "[]", '{"type":"story","name":"toString"}', '{"type":"writes","isOn":1}', long])
     expect(await post(body), body).toBe(400);
   expect(await post('{"type":"story","name":"crash"}')).toBe(204);

@@ -41,14 +41,22 @@ const context: Context = {
   model,
   player,
   choice: { term: null, panel: "logs" },
-  command: (line) => post(`command?lang=${language}`, line),
-  act: (action) => post("action", JSON.stringify(action)),
+  command: (line) => void send(`command?lang=${language}`, line),
+  act: (action) => void send("action", JSON.stringify(action)),
   toast(text, ok) {
     setText(set(toast, { class: ok ? null : "failed" }), text);
     clearTimeout(toastTimer);
     toastTimer = setTimeout(() => setText(toast, ""), ok ? TOAST_MS : 2 * TOAST_MS);
   },
 };
+
+/** Every control that needs the command goes through here, so that none fails without a word. */
+async function send(path: string, body: string): Promise<void> {
+  if (connection === "silent") context.toast(t("request.waits"), false);
+  if (await post(path, body)) return;
+  const reason = connection === "open" ? "" : t(`notice.${connection}`);
+  context.toast(t("request.failed", { reason }).trim(), false);
+}
 
 const stories = storyListView(context);
 const story = storyView(context);

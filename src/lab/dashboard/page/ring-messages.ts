@@ -74,6 +74,8 @@ const ASIDE = 9;
 const LABEL_HEIGHT = 11;
 /** The radius within which a click or a tap hits a message. */
 const REACH = 26;
+/** However small the ring is, that radius has this many pixels. A finger needs more than a mouse. */
+const reachPxMin = (): number => (matchMedia("(any-pointer: coarse)").matches ? 22 : 12);
 
 export interface DrawnMessage {
   readonly key: string;
@@ -124,8 +126,9 @@ export function ringMessages(nodeTexts: () => readonly Box[]) {
     });
   }
 
-  function draw({ places, scale, textScale, viewBox }: Layout, messages: readonly DrawnMessage[]): void {
+  function draw({ places, scale, textScale, unitPx, viewBox }: Layout, messages: readonly DrawnMessage[]): void {
     const messageScale = Math.max(scale, 0.5);
+    const reach = Math.max(REACH, Math.ceil(reachPxMin() / (unitPx * messageScale)));
     children.update(
       messages.map((one) => [one.key, one] as const),
       (drawn, { key, message, share, via, label, opacity, isHeld, name }) => {
@@ -136,11 +139,11 @@ export function ringMessages(nodeTexts: () => readonly Box[]) {
         const place =
           via === undefined ? between(start, end, share, rim, ASIDE * scale) : betweenVia(start, via, end, share, rim);
         // The size of the font depends on the size of the ring.
-        rebuild(drawn.element, [message.kind, message.ok, label, isHeld, viewBox], () => {
+        rebuild(drawn.element, [message.kind, message.ok, label, isHeld, viewBox, reach], () => {
           setText(drawn.text, label);
           drawn.box = null;
           return [
-            name !== undefined && svg("circle", { class: "reach", r: REACH }),
+            name !== undefined && svg("circle", { class: "reach", r: reach }),
             isHeld && svg("circle", { class: "held-mark", r: 17 }),
             messageShape(message),
             label !== "" && drawn.text,

@@ -3,10 +3,12 @@
  * clients' leases, and keys.
  */
 import { formatBytes, formatSpan } from "../../../i18n/format.ts";
-import type { KeyView, LeaseView, LockView, NamespaceView } from "../../../lib/raft/ports/trace.ts";
+import type { LeaseView, LockView, NamespaceView } from "../../../lib/raft/ports/trace.ts";
 import { PREFIX_LENGTH_MAX } from "../protocol.ts";
 import type { Context, View } from "./context.ts";
-import { type Child, html, label, named, rebuild, set, setText } from "./dom.ts";
+import { button, html, label, named, rebuild, set, setText } from "./dom.ts";
+import { exactText } from "./exact-text.ts";
+import { keyTable } from "./key-table.ts";
 import { language, t } from "./text.ts";
 
 const note = (text: string): HTMLElement => html("p", { class: "note" }, text);
@@ -16,7 +18,7 @@ function lockRow({ kind, name, holders, waiters, holderCount, waiterCount }: Loc
   return html(
     "div",
     { class: "lock" },
-    html("span", {}, html("code", {}, name), " ", html("small", {}, t(`store.kind.${kind}`))),
+    html("span", {}, exactText(name), " ", html("small", {}, t(`store.kind.${kind}`))),
     html(
       "ol",
       { class: "chips" },
@@ -31,27 +33,10 @@ const leaseRow = ({ client, ttlMs, leftMs }: LeaseView): HTMLElement =>
   html(
     "label",
     { class: "lease" },
-    html("code", {}, client),
+    exactText(client),
     html("progress", { max: ttlMs, value: leftMs ?? 0 }),
     html("span", {}, `${leftMs === null ? "–" : formatSpan(leftMs)} / ${formatSpan(ttlMs)}`),
   );
-
-function keyTable(keys: readonly KeyView[]): HTMLElement {
-  const headings = (["store.key", "store.value", "store.revision"] as const).map((key) =>
-    html("th", { scope: "col" }, t(key)),
-  );
-  const row = (...cells: Child[]) => html("tr", {}, ...cells.map((cell) => html("td", {}, cell)));
-  const rows = keys.map(({ key, text, bytes, revision }) =>
-    row(
-      html("code", {}, key),
-      text === null ? html("small", {}, t("store.bytes", { count: bytes })) : html("code", {}, text),
-      String(revision),
-    ),
-  );
-  const table = html("table", {}, html("thead", {}, html("tr", {}, ...headings)), html("tbody", {}, ...rows));
-  table.style.setProperty("--digits", String(Math.max(...keys.map(({ revision }) => String(revision).length))));
-  return table;
-}
 
 const useOf = ({ bytes, quotaBytes }: NamespaceView): string =>
   t(quotaBytes === 0 ? "store.use" : "store.useOfQuota", {
@@ -62,11 +47,15 @@ const useOf = ({ bytes, quotaBytes }: NamespaceView): string =>
 export function storeView({ model, act }: Context): View {
   const locks = named(html("div", { id: "locks", role: "group", tabindex: 0 }), "store.locks");
   const leases = named(html("div", { id: "leases", role: "group", tabindex: 0 }), "store.leases");
-  const keys = html("div", { id: "keys" });
+  const filterBy = (text: string): void => act({ type: "prefix", prefix: text });
+  const table = keyTable(filterBy);
+  const noKeys = html("p", { class: "note" }, label("store.noKeys"));
+  const keys = html("div", { id: "keys" }, table.element, noKeys);
+  const allKeys = button({}, () => filterBy(""), label("store.allKeys"));
   const count = html("small");
   const source = note("");
   const prefix = named(html("input", { type: "search", maxlength: PREFIX_LENGTH_MAX }), "store.prefix", "placeholder");
-  prefix.addEventListener("input", () => act({ type: "prefix", prefix: prefix.value }));
+  prefix.addEventListener("input", () => filterBy(prefix.value));
   const choice = named(html("select"), "store.namespace", "title");
   const use = html("small");
   choice.addEventListener("change", () => act({ type: "namespace", name: choice.value }));
@@ -93,7 +82,7 @@ export function storeView({ model, act }: Context): View {
       html("div", {}, html("h3", {}, label("store.locks")), locks),
       html("div", {}, html("h3", {}, label("store.leases")), leases),
     ),
-    html("div", { class: "card-head" }, html("h3", {}, label("store.keys"), " ", count), prefix),
+    html("div", { class: "card-head" }, html("h3", {}, label("store.keys"), " ", count), allKeys, prefix),
     form,
     keys,
     source,
@@ -106,6 +95,8 @@ export function storeView({ model, act }: Context): View {
       // The form writes to `default`.
       set(form, { hidden: model.about?.takesCommands !== true || (namespace?.name ?? "default") !== "default" });
       set(namespaces, { hidden: namespace === undefined });
+      set(allKeys, { hidden: !model.store?.prefix });
+      set(keys, { hidden: model.store === null });
       if (model.store === null) return setText(source, t("store.unknown"));
       const { store, node } = model.store;
       // All pages share one filter.
@@ -121,7 +112,8 @@ export function storeView({ model, act }: Context): View {
       rebuild(leases, store.leases, () =>
         store.leases.length > 0 ? store.leases.map(leaseRow) : [note(t("store.noLeases"))],
       );
-      rebuild(keys, store.keys, () => [store.keys.length > 0 ? keyTable(store.keys) : note(t("store.noKeys"))]);
+      table.show(store.keys, model.store.prefix);
+      set(noKeys, { hidden: store.keys.length > 0 });
       setText(count, t("store.shown", { count: store.keys.length, total: store.keyCount }));
       setText(source, `${t("store.source", { node })} ${store.hasMore ? t("store.more") : ""}`);
     },

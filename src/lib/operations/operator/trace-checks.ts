@@ -84,7 +84,9 @@ const isStoreView = shaped<StoreView>({
     shaped<NamespaceView>({ name: isName, bytes: isNumber, quotaBytes: isNumber, all: listOf(isName) }),
   ),
   keyCount: isCount,
-  keys: listOf(shaped<KeyView>({ key: isText, text: orNull(isText), bytes: isCount, revision: isCount })),
+  keys: listOf(
+    shaped<KeyView>({ key: isText, text: orNull(isText), isCut: optional(isFlag), bytes: isCount, revision: isCount }),
+  ),
   locks: listOf(isLockView),
   leases: listOf(shaped<LeaseView>({ client: isText, ttlMs: isNumber, leftMs: orNull(isNumber) })),
   hasMore: isFlag,

@@ -53,6 +53,8 @@ export interface KeyView {
   readonly key: string;
   /** The beginning of the value, or null if the value is not UTF-8. */
   readonly text: string | null;
+  /** Whether the value goes on after `text`. Nodes of the previous release do not say. */
+  readonly isCut?: boolean;
   readonly bytes: number;
   readonly revision: number;
 }
@@ -98,7 +100,10 @@ export interface Viewer {
   view(): NodeView;
   /** Returns the last entries of the log. */
   entries(): EntryView[];
-  /** Lists only the keys that begin with `prefix`. In place of a namespace that does not exist, it shows `default`. */
+  /**
+   * Lists only the keys that begin with `prefix`, and more of the value of the key that equals it. The locks that begin
+   * with it come first, and so do their clients' leases. In place of a missing namespace, it shows `default`.
+   */
   store(prefix: string, namespace?: string): StoreView;
 }
 

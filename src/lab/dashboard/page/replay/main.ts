@@ -7,7 +7,7 @@ import { html, icon, set, setText } from "../dom.ts";
 import { chooseLanguage, switchesView } from "../header.ts";
 import { logsView, type StatePlace } from "../logs.ts";
 import { quorumText } from "../members-text.ts";
-import { language } from "../text.ts";
+import { language, t } from "../text.ts";
 import { fragmentOf, parseFragment } from "./address.ts";
 import { captionView } from "./caption.ts";
 import { choicesView } from "./choices.ts";
@@ -27,6 +27,7 @@ const timeline = stepTimelineView(stepper);
 const caption = captionView(stepper, timeline.element);
 const choices = choicesView(stepper);
 const quorum = html("p", { id: "quorum" });
+const toast = html("p", { id: "toast", role: "status" });
 const logs = logsView({
   entry: (index, term) => stepper.run.entry(index, term),
   isAttached: () => false,
@@ -48,6 +49,7 @@ function followAddress(): void {
   const address = parseFragment(location.hash, stepper.replays);
   chooseLanguage(commandLanguage, address.language);
   stepper.goTo(address.index, address.replay ?? stepper.replays[0]);
+  setText(toast, address.isUnknown && stepper.replays.length > 1 ? t("lesson.unknown") : "");
 }
 
 function showHeader(): void {
@@ -112,6 +114,7 @@ addEventListener("hashchange", () => {
   followAddress();
   update();
 });
+for (const type of ["click", "keydown"]) addEventListener(type, () => setText(toast, ""));
 for (const type of ["click", "change"]) addEventListener(type, update);
 
 const logsCard = html(
@@ -123,6 +126,7 @@ const logsCard = html(
 document.body.append(
   html("header", {}, html("h1", {}, icon("logo"), title), list.element, switchesView()),
   html("main", {}, ring.element, logsCard, caption.element),
+  toast,
 );
 followAddress();
 update();

@@ -77,6 +77,18 @@ function idsBehind(id: number, messages: readonly PlacedMessage[]): number[] {
 const buttonOf = ({ target }: Event): SVGElement | null =>
   target instanceof Element ? target.closest<SVGElement>("[role=button]") : null;
 
+/** The reach of a message overlaps its neighbours in a small ring, so a press means the nearest shape under it. */
+function buttonNearest({ clientX, clientY }: PointerEvent): SVGElement | null {
+  const gapTo = (button: Element): number => {
+    const { x, y, width, height } = (button.querySelector(".disc, .message") ?? button).getBoundingClientRect();
+    return Math.hypot(x + width / 2 - clientX, y + height / 2 - clientY) - width / 2;
+  };
+  const buttons = document
+    .elementsFromPoint(clientX, clientY)
+    .flatMap((element) => element.closest<SVGElement>("#ring [role=button]") ?? []);
+  return buttons.sort((a, b) => gapTo(a) - gapTo(b))[0] ?? null;
+}
+
 /** The legend lists only what the replay shows. */
 function legendOf(run: RecordedRun): (HTMLElement | false)[] {
   const { transits, steps } = run.replay;
@@ -114,9 +126,11 @@ export function replayRingView(stepper: Stepper, inspector: Inspector): ReplayVi
   const stage = html("div", { id: "ring" }, drawing, motion);
   const legend = html("ul", { class: "legend" });
   let shown: readonly PlacedMessage[] = [];
+  let pressed: SVGElement | null = null;
 
-  function inspect(event: Event): void {
-    const { node, message } = buttonOf(event)?.dataset ?? {};
+  function inspect(event: MouseEvent): void {
+    // A click by keyboard has no press.
+    const { node, message } = (event.detail === 0 ? buttonOf(event) : pressed)?.dataset ?? {};
     if (node !== undefined) inspector.open({ type: "arrivals", node });
     if (message !== undefined) inspector.open({ type: "chosen", ids: idsBehind(Number(message), shown) });
   }
@@ -127,7 +141,10 @@ export function replayRingView(stepper: Stepper, inspector: Inspector): ReplayVi
     buttonOf(event)?.dispatchEvent(new MouseEvent("click", { bubbles: true }));
   });
   // A message moves on between the press and the release, so it has to keep the pointer.
-  motion.addEventListener("pointerdown", (event) => buttonOf(event)?.setPointerCapture(event.pointerId));
+  stage.addEventListener("pointerdown", (event) => {
+    pressed = buttonNearest(event);
+    pressed?.setPointerCapture(event.pointerId);
+  });
 
   return {
     element: html("section", { class: "ring card" }, stage, legend, inspector.opener, inspector.element),

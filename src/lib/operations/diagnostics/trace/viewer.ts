@@ -8,7 +8,7 @@ import { configurationIn, knownLeader, type ServerState } from "../../../raft/co
 import { decodeEnvelope } from "../../../raft/driver/apply/envelope.ts";
 import type { Clock } from "../../../raft/ports/clock.ts";
 import { isKvFormat } from "../../../raft/ports/store.ts";
-import type { EntryView, LockView, NodeView, StoreView, Viewer } from "../../../raft/ports/trace.ts";
+import type { EntryView, KeyView, LockView, NodeView, StoreView, Viewer } from "../../../raft/ports/trace.ts";
 import { type ByteString, byteStringOf, textOf } from "../../../store/keys/bytes.ts";
 import { decodeCommand } from "../../../store/keys/format.ts";
 import type { StoredLease } from "../../../store/leases.ts";
@@ -32,6 +32,8 @@ const KEYS_MAX = 50;
 const ROWS_MAX = 20;
 const CLAIMS_MAX = 5;
 const TEXT_LENGTH_MAX = 120;
+/** The limit for the one value that the user reads. It is sent three times a second. */
+const OPEN_VALUE_LENGTH_MAX = 32_768;
 
 export const createViewer = (deps: ViewerDeps): Viewer => ({
   view: () => viewOf(deps.state, deps.clock.nowMs()),
@@ -80,8 +82,8 @@ function termsOf(log: Log): NodeView["terms"] {
   return terms;
 }
 
-const clipped = (text: string): string =>
-  text.length > TEXT_LENGTH_MAX ? `${text.slice(0, TEXT_LENGTH_MAX).replace(/[\ud800-\udbff]$/, "")}…` : text;
+const clipped = (text: string, lengthMax = TEXT_LENGTH_MAX): string =>
+  text.length > lengthMax ? `${text.slice(0, lengthMax).replace(/[\ud800-\udbff]$/, "")}…` : text;
 
 function entryView(entry: Entry): EntryView {
   const [kind, name = ""] = describe(entry);
@@ -143,14 +145,19 @@ function storeView(
     .all()
     .map((each) => each.name)
     .sort();
-  const locks = firstOf(state.queues.from(LockKind.LOCK, ""), ROWS_MAX + 1);
-  const leases = firstOf(state.leases.all(), ROWS_MAX + 1);
+  const start = byteStringOf(prefix);
+  const locksFrom = (first: ByteString): Lock[] => firstOf(state.queues.from(LockKind.LOCK, first), ROWS_MAX + 1);
+  const chosen = prefix === "" ? [] : locksFrom(start).filter((lock) => lock.name.startsWith(start));
+  const claims = chosen.flatMap(({ holders, waiters }) => [holders, waiters].flatMap((of) => firstOf(of, CLAIMS_MAX)));
+  const locks = [...new Set([...chosen, ...locksFrom("")])];
+  const leases = [...new Set([...claims.map(({ lease }) => lease), ...firstOf(state.leases.all(), ROWS_MAX + 1)])];
   return {
     ...(all.length > 1 && { namespace: { name, bytes: state.bytes, quotaBytes: state.limits.storeBytes, all } }),
     keyCount: state.keys.size,
-    keys: firstKeys(state.keys, byteStringOf(prefix)).map(({ key, revision }) => {
+    keys: firstKeys(state.keys, start).map(({ key, revision }) => {
       const value = state.keys.get(key)?.value ?? new Uint8Array();
-      return { key: clipped(textOf(key)), text: previewOf(value), bytes: value.length, revision };
+      const preview = previewOf(value, key === start ? OPEN_VALUE_LENGTH_MAX : TEXT_LENGTH_MAX);
+      return { key: textOf(key), ...preview, bytes: value.length, revision };
     }),
     locks: locks.slice(0, ROWS_MAX).map(lockView),
     leases: leases.slice(0, ROWS_MAX).map((lease) => {
@@ -163,8 +170,11 @@ function storeView(
 }
 
 /** A character has at most four bytes, so one that is cut in half lies beyond the part that is shown. */
-const previewOf = (value: Uint8Array): string | null =>
-  isUtf8(value) ? clipped(new TextDecoder().decode(value.subarray(0, 4 * TEXT_LENGTH_MAX + 4))) : null;
+function previewOf(value: Uint8Array, lengthMax: number): Pick<KeyView, "text" | "isCut"> {
+  if (!isUtf8(value)) return { text: null };
+  const text = Buffer.from(value.subarray(0, 4 * lengthMax + 4)).toString();
+  return { text: clipped(text, lengthMax), isCut: text.length > lengthMax };
+}
 
 const lockView = ({ kind, name, holders, waiters }: Lock): LockView => ({
   kind: kind === LockKind.LOCK ? "lock" : kind === LockKind.ELECTION ? "election" : "once",

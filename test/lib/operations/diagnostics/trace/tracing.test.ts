@@ -125,7 +125,11 @@ test("a trace's summary of a node shows where each term begins in the log, and a
   expect([keyCount, keys.length, keys[0]]).toEqual([
     201,
     50,
-    { key: "键/0", text: `${"值".repeat(120)}…`, bytes: 27_000, revision: 1 },
+    { key: "键/0", text: `${"值".repeat(120)}…`, isCut: true, bytes: 27_000, revision: 1 },
+  ]);
+  expect(viewer.store("键/1").keys.slice(0, 2)).toMatchObject([
+    { text: "值".repeat(9000), isCut: false },
+    { isCut: true },
   ]);
   expect(viewer.store("b").keys).toMatchObject([{ text: null, bytes: 1 }]);
 });
