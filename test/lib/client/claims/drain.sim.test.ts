@@ -21,6 +21,7 @@ describe.each(CALLS)("close() during 15 s of work under %s", (kind, call) => {
   test.each([
     { own: {}, ofClose: {}, waitsS: isOnce ? 15 : 10 },
     { own: { drainMs: 30_000 }, ofClose: {}, waitsS: 15 },
+    { own: { drainMs: 3000 }, ofClose: {}, waitsS: isOnce ? 6 : 3 },
     { own: {}, ofClose: { drainMs: 30_000 }, waitsS: 15 },
     { own: { drainMs: 30_000 }, ofClose: { drainMs: 2000 }, waitsS: isOnce ? 4 : 2 },
   ])("waits $waitsS s, given the options $own for the work and $ofClose for close()", ({ own, ofClose, waitsS }) =>
