@@ -360,9 +360,13 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
         .getByRole("button", { name: "Read on" })
         .click();
       await shows("#keys td").toMatch(/^k+2\|v{5000}end\|\d+$/);
+      await shows(":focus").toBe("All keys");
+      const { y } = await page.locator("#keys tbody tr").boundingBox();
+      expect(y).toBeGreaterThan(0);
       await expectAccessible(page);
-      await graft.kv.put(`${long}2`, "v".repeat(40_000));
+      await graft.kv.put(`${long}2`, "v ".repeat(20_000));
       await shows("#keys td .note").toContain("40000 bytes");
+      expect(await page.locator("#keys *").count()).toBeLessThan(30);
       await click("All keys");
       await count("#keys tbody tr").toBe(keys.length);
     });

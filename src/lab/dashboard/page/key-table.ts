@@ -22,9 +22,11 @@ export function keyTable(readOn: (key: string) => void) {
 
   function valueParts({ key, text, isCut, bytes }: KeyView, isOpen: boolean): Child[] {
     if (text === null) return [html("small", {}, t("store.bytes", { count: bytes }))];
-    if (isCut !== true) return [exactText(text)];
-    if (isOpen) return [exactText(text), html("p", { class: "note" }, t("store.rest", { count: bytes }))];
-    return [exactText(text), " ", button({}, () => readOn(key), t("store.readOn"))];
+    // An open value is plain text, because marking tens of thousands of characters at each change freezes the page.
+    const shown = isOpen ? html("code", { class: "exact" }, text) : exactText(text);
+    if (isCut !== true) return [shown];
+    if (isOpen) return [shown, html("p", { class: "note" }, t("store.rest", { count: bytes }))];
+    return [shown, " ", button({}, () => readOn(key), t("store.readOn"))];
   }
 
   /** A row stays while other keys change, so that a busy store swallows neither a click nor a selection. */

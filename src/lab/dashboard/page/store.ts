@@ -48,7 +48,12 @@ export function storeView({ model, act }: Context): View {
   const locks = named(html("div", { id: "locks", role: "group", tabindex: 0 }), "store.locks");
   const leases = named(html("div", { id: "leases", role: "group", tabindex: 0 }), "store.leases");
   const filterBy = (text: string): void => act({ type: "prefix", prefix: text });
-  const table = keyTable(filterBy);
+  /** The key whose value was asked for, until it is shown. */
+  let opening: string | null = null;
+  const table = keyTable((key) => {
+    opening = key;
+    filterBy(key);
+  });
   const noKeys = html("p", { class: "note" }, label("store.noKeys"));
   const keys = html("div", { id: "keys" }, table.element, noKeys);
   const allKeys = button({}, () => filterBy(""), label("store.allKeys"));
@@ -113,6 +118,11 @@ export function storeView({ model, act }: Context): View {
         store.leases.length > 0 ? store.leases.map(leaseRow) : [note(t("store.noLeases"))],
       );
       table.show(store.keys, model.store.prefix);
+      if (opening === model.store.prefix) {
+        opening = null;
+        // The pressed button is gone. This one lies just above the value, so its focus brings the start into view.
+        allKeys.focus();
+      }
       set(noKeys, { hidden: store.keys.length > 0 });
       setText(count, t("store.shown", { count: store.keys.length, total: store.keyCount }));
       setText(source, `${t("store.source", { node })} ${store.hasMore ? t("store.more") : ""}`);
