@@ -85,6 +85,7 @@ export const TIMING_EN = {
   "flaw.elections": "false elections",
   "flaw.lease": "lease lapses",
   "flaw.failover": "failover fails",
+  "flaw.farLeader": "no leader stays in the far site",
   "flaw.lock": "locks at risk",
   comma: ", ",
   "tag.default": "default",

@@ -80,6 +80,7 @@ export const TIMING_ZH: Readonly<Record<keyof typeof TIMING_EN, string>> = {
   "flaw.elections": "有误选举",
   "flaw.lease": "租约中断",
   "flaw.failover": "故障转移失败",
+  "flaw.farLeader": "远端站点留不住领导者",
   "flaw.lock": "有丢锁风险",
   comma: "、",
   "tag.default": "默认",

@@ -19,10 +19,10 @@ export interface FailoverTimes {
 }
 
 /**
- * A false election, a lapse of the leader's lease, a trial without a new leader, or a lock that a default
- * client has lost or may lose.
+ * A false election, a lapse of the leader's lease, a trial without a new leader, a lock that a default client has lost
+ * or may lose, or no lasting leader in the site that is farthest from a majority.
  */
-export type Flaw = "elections" | "lease" | "failover" | "lock";
+export type Flaw = "elections" | "lease" | "failover" | "lock" | "farLeader";
 
 export interface TimingResult extends Record<"crash" | "pause", FailoverTimes> {
   /** Present if the cluster has sites, and survives the loss of the first one. */
@@ -73,7 +73,7 @@ export async function measureTiming(
   const phases = losesSite ? 4 : 3;
   const states = await watchAll(cluster, task, (ms) => onProgress(Math.min(1, ms / task.durationMs) / phases));
   const watched = figuresOf(states);
-  if (states.hasNoFarLeader) flaws.add("failover");
+  if (states.hasNoFarLeader) flaws.add("farLeader");
   if (watched.falseElections > 0) flaws.add("elections");
   if (watched.leaseShare < 1) flaws.add("lease");
   if (!outlastsSplitVote(setting, task.conditions)) flaws.add("lock");

@@ -70,7 +70,7 @@ test("a timing is rejected if no leader can stay in office in the far site", asy
   const far = clusterOf({ eu: 4, asia: 1 }, { "eu:asia": 2500 });
   const result = await simulateTiming({ ...far, durationMs: 4000, trials: 1 });
   expect(result).toMatchObject({ isStable: false, isStableForClients: false, falseElectionsPerDayMax: null });
-  expect(result.flaws).toContain("failover");
+  expect(result.flaws).toContain("farLeader");
 });
 
 test("a timing has no trials of a site's loss if the first site is needed for a majority", async () => {
