@@ -14,6 +14,7 @@ export const quickBench: Bench = {
   trials: 5,
   cases: [],
   casesWithSetting: [],
+  waitsFor: () => "successor",
   caveats: (options) => failoverCaveats({ ...options, cases: FAILOVER_CASES }),
   sweep: {
     chart: FAILOVER_CHART,
