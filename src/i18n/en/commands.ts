@@ -495,7 +495,7 @@ export const EN = {
   "error.namespaceUnserved":
     "no leader serves the namespace {namespace} through this NATS server; nothing was executed. The cluster may be down or have another name, or a route between the NATS servers may be missing. Run graft status through each NATS server to tell which. If all show a leader, check that NATS lets it subscribe to the subjects of namespaces.",
   "error.WRONG_CLUSTER":
-    "only another cluster named {cluster} answers: its id is {found}, and {expected} was expected. Nothing was executed. This cluster does not have the data of the expected one. Find that cluster's data folders or a backup before you run the command again, or change --cluster-id.",
+    "only another cluster named {cluster} answers: its id is {found}, and {expected} was expected. Nothing was executed. This cluster does not have the data of the expected one. Find that cluster's data folders or a backup before you run the command again or change --cluster-id.",
   "error.clusterReplaced":
     "only another cluster named {cluster} answers: its id is {found}, and {expected} was expected. Nothing was executed. This cluster was restored or rescued, and replaces the expected one unless it is a stray copy. To use it, run the command again, and correct --cluster-id if you have given it.",
   "error.AMBIGUOUS_CLUSTER":

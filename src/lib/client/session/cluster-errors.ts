@@ -8,7 +8,7 @@ export function wrongCluster(cluster: string, expected: string, found: string): 
     ? "This cluster was restored or rescued, and replaces the expected one unless it is a stray copy. " +
       "To use it, restart this client, and correct its clusterId if it has one"
     : "This cluster does not have the data of the expected one. " +
-      "Find that cluster's data folders or a backup before you restart this client, or change its clusterId";
+      "Find that cluster's data folders or a backup before you restart this client or change its clusterId";
   return new GraftError("WRONG_CLUSTER", `${reason}. ${remedy}`, { reason, cluster, expected, found });
 }
 

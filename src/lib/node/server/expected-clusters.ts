@@ -11,8 +11,8 @@ import { isName } from "../../wire/names.ts";
 import type { Rivals } from "../transport/rivals.ts";
 
 const REPORTED_AFTER_MS = 60_000;
-/** A cluster is forgotten after a pause of this length. A client that waits for its cluster retries within seconds. */
-const PAUSE_MS = 30_000;
+/** A cluster is forgotten after a pause of this length. So a client that calls once a minute is noticed. */
+const PAUSE_MS = 120_000;
 /** Further ids are ignored, so a flood of ids displaces none that clients keep asking for. */
 const CLUSTERS_MAX = 5;
 

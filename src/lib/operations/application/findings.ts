@@ -25,11 +25,11 @@ export interface ReachedLimit {
    */
   readonly client: string;
   readonly usedByClient: number;
-  /** For `watchers`: this client's newest key, prefix or election, of the kind that it watches most. */
+  /** For `watchers`: one of this client's newer keys, prefixes or elections, of the kind that it watches most. */
   readonly watched?: string;
 }
 
-/** A lock or a `once` that has a waiter, and whose oldest request or oldest grant is more than 10 s old. */
+/** A lock or a `once` that has a waiter, and whose oldest request or newest grant is more than 10 s old. */
 export interface LongWait {
   readonly namespace: string;
   readonly name: string;

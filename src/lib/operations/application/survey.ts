@@ -73,9 +73,9 @@ function* firstOf<Item>(items: Iterable<Item>, count: number): Generator<Item> {
 }
 
 /**
- * Finds the locks with a waiter whose oldest request or oldest grant is old. The request shows a long queue, and the
- * grant shows a hung holder whose waiters give up early. Elections are left out, because their candidates wait for as
- * long as the leader lives.
+ * Finds the locks with a waiter whose oldest request or newest grant is old. The request shows a long queue, and comes
+ * first. The grant shows hung holders whose waiters give up early. Elections are left out, because their candidates
+ * wait for as long as the leader lives.
  */
 function* findLongWaits(
   { name: namespace, state }: Namespace,
@@ -89,10 +89,12 @@ function* findLongWaits(
       const wait = observations.ageOf(waiters.first.revision);
       const [oldest] = holders;
       const holder = oldest && { client: oldest.lease.client, ...observations.ageOf(oldest.token) };
-      const ageMs = Math.max(wait.ageMs, holder?.ageMs ?? 0);
+      const newest = [...holders].at(-1);
+      const isLongWait = wait.ageMs > LONG_WAIT_MS;
+      const isLongHold = newest !== undefined && observations.ageOf(newest.token).ageMs > LONG_WAIT_MS;
       // A lock with room has waiters if the first of them waits for another lock too. That lock is the one to name.
-      if (ageMs > LONG_WAIT_MS && (!lock.hasRoomFor(waiters.first.limit) || state.pausedMs > 0))
-        found.add(ageMs, () => ({
+      if ((isLongWait || isLongHold) && (!lock.hasRoomFor(waiters.first.limit) || state.pausedMs > 0))
+        found.add(isLongWait ? wait.ageMs : 0, () => ({
           namespace,
           name: shortText(textOf(name), NAME_LENGTH_MAX),
           kind: kind === LockKind.ONCE ? "once" : "lock",
@@ -102,7 +104,7 @@ function* findLongWaits(
           holder: holder ? { ...holder, client: shortText(holder.client, NAME_LENGTH_MAX) } : null,
         }));
     }
-    yield ITEM_COST;
+    yield ITEM_COST + holders.size;
   }
 }
 
@@ -164,7 +166,7 @@ function* largestLeaseholder(
 }
 
 /**
- * The example is the client's newest watch, because its oldest ones were there before the leak. A request gives the
+ * The example is the newest watch of a request, because the oldest were there before the leak. A request gives the
  * order only within each kind, so the example is of the kind that the client has most of.
  */
 function* largestWatcher({ leases }: StoreState, watches: Iterable<HeldWatch>): Reading<ClientShare> {

@@ -82,6 +82,8 @@ function* readOverrun(store: StoreState, name: string, state: ScheduleState): Re
     if (runState.type === "final" && runState.result !== "interrupted") {
       const lengthMs = (run.endedMs ?? run.startedMs) - run.startedMs;
       if (lengthMs <= (times.everyMs ?? intervalBoundMs(run, laterTickMs))) break;
+      // The interval of a run may be that of times which have been replaced since. The next tick follows today's.
+      if (lengthsMs.length === 0 && state.nextMs - (run.startedMs + lengthMs) >= lengthMs) break;
       lengthsMs.push(lengthMs);
     }
     const [runMs = 0] = lengthsMs;

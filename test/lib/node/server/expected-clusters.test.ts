@@ -32,23 +32,29 @@ function leader() {
   return { clock, rivals, ask, repeatFor, reported: () => listener.expectedClusters.report() };
 }
 
-test("requests for another cluster are reported once they have lasted a minute, until 30 s after the last", () => {
+test("requests for another cluster are reported once they have lasted a minute, until two minutes after the last", () => {
   const { clock, ask, repeatFor, reported } = leader();
   repeatFor(59, () => ask("c0"));
   expect(reported()).toEqual([]);
   repeatFor(1, () => ask("c0"));
-  clock.pass(29_000);
+  clock.pass(119_000);
   expect(reported()).toEqual([{ clusterId: "c0", durationMs: 60_000 }]);
   clock.pass(1000);
   expect(reported()).toEqual([]);
 });
 
+test("a client that calls once a minute is reported", () => {
+  const { ask, repeatFor, reported } = leader();
+  repeatFor(60, (second) => second % 60 === 0 && ask("c0"));
+  expect(reported()).toEqual([{ clusterId: "c0", durationMs: 60_000 }]);
+});
+
 test.each([
   ["a single request", 1000],
-  ["requests that are 30 s apart", 30],
+  ["requests that are two minutes apart", 120],
 ])("nothing is ever reported for %s", (_, everySeconds) => {
   const { ask, repeatFor, reported } = leader();
-  repeatFor(120, (second) => {
+  repeatFor(360, (second) => {
     if (second % everySeconds === 0) ask("c0");
     expect(reported()).toEqual([]);
   });

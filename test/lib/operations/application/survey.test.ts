@@ -59,6 +59,30 @@ test("a lock is named once a request has waited for more than 10 s, although eac
   ]);
 });
 
+test("a semaphore with one long holder is no finding while its other places change hands", () => {
+  const leader = new StoreLeader();
+  clientOf(leader, "batch").claim("api", { limit: 2 });
+  leader.pass(60_000);
+  for (const client of ["web-1", "web-2"]) clientOf(leader, client).claim("api", { limit: 2 });
+  expect(findingsOf(leader)).toEqual({});
+  leader.pass(11_000);
+  expect(findingsOf(leader).longWaits?.items).toMatchObject([{ name: "api", holder: { client: "batch" } }]);
+});
+
+test("a long wait is listed before longer holds", () => {
+  const leader = new StoreLeader();
+  const holder = clientOf(leader, "web-1");
+  const waiter = clientOf(leader, "web-2");
+  const batches = ["a", "b", "c", "d", "e"];
+  for (const name of batches) holder.claim(name);
+  leader.pass(60_000);
+  for (const client of [holder, waiter]) client.claim("checkout");
+  leader.pass(11_000);
+  for (const name of batches) waiter.claim(name);
+  const { count, items } = findingsOf(leader).longWaits ?? {};
+  expect([count, items?.[0]?.name]).toEqual([6, "checkout"]);
+});
+
 test("an election's candidates and a lock without waiters are no finding, and a lock with room is not blamed for a held one", () => {
   const leader = new StoreLeader();
   const first = clientOf(leader, "web-1");
@@ -90,9 +114,9 @@ test("of 10,000 locks with long waits, a survey counts all, lists the five longe
   const names = Array.from({ length: 10_000 }, (_, at) => `lock-${at}`);
   for (const [at, name] of names.toReversed().entries()) {
     holder.claim(name);
+    waiter.claim(name);
     if (at < 5) leader.pass(1000);
   }
-  for (const name of names) waiter.claim(name);
   leader.pass(11_000);
   let pauses = 0;
   const afterInput = (callback: () => void): void => {

@@ -168,3 +168,12 @@ test.each<[string, StoredRun[], boolean]>([
     expect((await monitor.view("")).findings.overruns).toBeUndefined();
   }
 });
+
+test.each([{ cron: "0 3 * * *" }, { everyMs: 24 * HOUR_MS }])(
+  "long runs are no finding once the times are %j",
+  async (times) => {
+    const { monitor, put } = rig();
+    putRuns(put, LONG_RUNS, { times, nextMs: 27 * HOUR_MS });
+    expect((await monitor.view("")).findings).toEqual({});
+  },
+);
