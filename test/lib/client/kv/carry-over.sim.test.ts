@@ -72,6 +72,13 @@ let draws = 0;
 describe("when a schema strips fields from a stored value, update()", () => {
   testRows<object>([
     {
+      what: "keeps a field in its object, although a copy goes where the schema would show it",
+      stored: { owner: A, log: [] },
+      schema: z.object({ owner: z.object({ n: z.number() }), log: z.array(z.unknown()) }),
+      compute: (doc) => ({ ...doc, log: [{ ...doc.owner, at: 5 }] }),
+      written: { owner: A, log: [{ n: 1, at: 5 }] },
+    },
+    {
       what: "keeps the fields of the whole value, whatever it returns",
       stored: { id: 1, ...A },
       compute: () => ({ id: 2 }),
