@@ -1,4 +1,5 @@
-import { expect, test } from "vitest";
+import { createHook } from "node:async_hooks";
+import { expect, test, vi } from "vitest";
 import { freeIfLarge } from "../../../src/lib/platform/large-buffers.ts";
 
 const KIB = 1024;
@@ -13,4 +14,14 @@ test("given a view of a large buffer, freeIfLarge detaches the buffer only if fe
   const all = [64, 65].map((unused) => new Uint8Array(64 * KIB + unused).subarray(0, 64 * KIB));
   for (const bytes of all) freeIfLarge(bytes, 64);
   expect(all.map(({ length }) => length)).toEqual([0, 64 * KIB]);
+});
+
+test("the first call of freeIfLarge starts nothing that a simulation would take for real I/O", async () => {
+  vi.resetModules();
+  const fresh = await import("../../../src/lib/platform/large-buffers.ts");
+  const started: string[] = [];
+  const hook = createHook({ init: (_, type) => void started.push(type) }).enable();
+  fresh.freeIfLarge(new Uint8Array(64 * KIB));
+  hook.disable();
+  expect(started).toEqual([]);
 });
