@@ -43,10 +43,13 @@ test("requests for another cluster are reported once they have lasted a minute, 
   expect(reported()).toEqual([]);
 });
 
-test("a client that calls once a minute is reported", () => {
+test("a client that calls once a minute is reported at its third call, however often each is retried", () => {
   const { ask, repeatFor, reported } = leader();
-  repeatFor(60, (second) => second % 60 === 0 && ask("c0"));
-  expect(reported()).toEqual([{ clusterId: "c0", durationMs: 60_000 }]);
+  repeatFor(120, (second) => {
+    expect(reported()).toEqual([]);
+    if (second % 60 < 10) ask("c0");
+  });
+  expect(reported()).toEqual([{ clusterId: "c0", durationMs: 120_000 }]);
 });
 
 test.each([
