@@ -4,6 +4,9 @@ import { button, type Child, html, KeyedChildren, label, rebuild, set, setText }
 import { exactText } from "./exact-text.ts";
 import { t } from "./text.ts";
 
+/** A longer value is plain text, because marking tens of thousands of characters at each change freezes the page. */
+const MARKED_LENGTH_MAX = 1024;
+
 function createRow() {
   const name = html("td");
   const value = html("td");
@@ -22,8 +25,7 @@ export function keyTable(readOn: (key: string) => void) {
 
   function valueParts({ key, text, isCut, bytes }: KeyView, isOpen: boolean): Child[] {
     if (text === null) return [html("small", {}, t("store.bytes", { count: bytes }))];
-    // An open value is plain text, because marking tens of thousands of characters at each change freezes the page.
-    const shown = isOpen ? html("code", { class: "exact" }, text) : exactText(text);
+    const shown = text.length > MARKED_LENGTH_MAX ? html("code", { class: "exact" }, text) : exactText(text);
     if (isCut !== true) return [shown];
     if (isOpen) return [shown, html("p", { class: "note" }, t("store.rest", { count: bytes }))];
     return [shown, " ", button({}, () => readOn(key), t("store.readOn"))];
