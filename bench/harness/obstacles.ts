@@ -32,13 +32,16 @@ export function obstaclesOf(nodes: number, setting: BenchSetting | undefined, go
   const intervalMs = usedHeartbeatMs({ heartbeatMs, leaseMs });
   const stepsDown = (rttMs: number): boolean => (Math.floor(rttMs / intervalMs) + 1) * intervalMs >= maxMs;
   const flags = flagsAmong(setting, ["election-timeout", "heartbeat", "rtt"]);
-  if (stepsDown(layout ? quorumRttMs(layout, leaderSiteOf(layout)) : conditions.rttMs))
-    obstacles.push(usageError(benchText("usage.noLeader", { flags, maxMs })).problem);
-  else if (layout && goal !== "stableLeader") {
-    const lost = lostNodesOf(layout, goal);
-    if (stepsDown(successorRttMs(layout, lost)))
-      obstacles.push(usageError(benchText("usage.noSuccessor", { flags, maxMs, lost: lost.join(", ") })).problem);
-  }
+  const refuse = (key: "usage.noLeader" | "usage.noLeaderIn" | "usage.noSuccessor", values = {}): UsageProblem[] => [
+    ...obstacles,
+    usageError(benchText(key, { flags, maxMs, ...values })).problem,
+  ];
+  if (layout === undefined) return stepsDown(conditions.rttMs) ? refuse("usage.noLeader") : obstacles;
+  const site = leaderSiteOf(layout);
+  if (stepsDown(quorumRttMs(layout, site))) return refuse("usage.noLeaderIn", { site });
+  if (goal === "stableLeader") return obstacles;
+  const lost = lostNodesOf(layout, goal);
+  if (stepsDown(successorRttMs(layout, lost))) return refuse("usage.noSuccessor", { lost: lost.join(", ") });
   return obstacles;
 }
 

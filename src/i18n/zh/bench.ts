@@ -10,6 +10,8 @@ export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
   "usage.allLost": "使用 {flags} 时所有消息都会丢失，选不出领导者。请让 --loss 低于 100%。",
   "usage.noLeader":
     "使用 {flags} 时，心跳间隔加往返时间超过了最长的选举超时（{maxMs} 毫秒），每个领导者都会退位。请加长 --election-timeout，或缩短 --rtt。",
+  "usage.noLeaderIn":
+    "使用 {flags} 时，心跳间隔加往返时间超过了最长的选举超时（{maxMs} 毫秒），位于 {site} 的领导者会退位。领导者位于第一个站点，所以请把别的站点列在最前，或者加长 --election-timeout、缩短 --rtt。",
   "usage.noSuccessor":
     "使用 {flags} 时，失去 {lost} 之后，心跳间隔加往返时间超过了最长的选举超时（{maxMs} 毫秒），每个领导者都会退位。请加长 --election-timeout、缩短 --rtt，或用 --case 选择不会失去这些节点的用例。",
   "usage.sitesEmbedded": "--sites 需要内置 broker：请去掉 --broker。",
