@@ -9,7 +9,7 @@ export const BENCH_EN = {
   "usage.noLeader":
     "with {flags}, every leader steps down, because a heartbeat and its round trip outlast the longest election timeout of {maxMs} ms. Use a longer --election-timeout, or a shorter --rtt.",
   "usage.noLeaderIn":
-    "with {flags}, a leader in {site} steps down, because a heartbeat and its round trip outlast the longest election timeout of {maxMs} ms. The leader stands in the first site, so list another one first, or use a longer --election-timeout or a shorter --rtt.",
+    "with {flags}, the leader steps down in {site}, because a heartbeat and its round trip outlast the longest election timeout of {maxMs} ms. The leader stands in the first site, so list another one first, or use a longer --election-timeout or a shorter --rtt.",
   "usage.noSuccessor":
     "with {flags}, every leader steps down after the loss of {lost}, because a heartbeat and its round trip outlast the longest election timeout of {maxMs} ms. Use a longer --election-timeout, a shorter --rtt, or a --case without that loss.",
   "usage.sitesEmbedded": "--sites needs the embedded broker: leave out --broker.",

@@ -103,7 +103,7 @@ describe("the command line of the benchmarks", () => {
       "failover --case crash --sites a=1,b=1,c=1 --rtt a:b=80,a:c=80,b:c=350 --election-timeout 150-300".split(" "),
       "every leader steps down",
     ],
-    ["failover --sites a=1,b=2 --rtt 400 --election-timeout 150-300".split(" "), "a leader in a steps down"],
+    ["failover --sites a=1,b=2 --rtt 400 --election-timeout 150-300".split(" "), "the leader steps down in a,"],
     ["quick --sites a=2,b=1 --rtt 400 --election-timeout 150-300".split(" "), "steps down after the loss of n1,"],
     [["failover", "--sites", "eu=1,us=2", "--case", "kill"], "nats-restart, pause-idle, site-loss"],
     [["failover", "--case", "site-loss"], "--case site-loss needs sites"],
