@@ -226,6 +226,10 @@ tests:
             exp_annotations:
               summary: Clients of graft keep asking for another cluster of its name, and are refused. If it was formed anew on empty folders, find the old folders or a backup before you restart them. graft status shows more.
       - { alertname: GraftClientsExpectOtherCluster, eval_time: 10m, exp_alerts: [] }
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 4m30s
+        exp_samples: [{ value: 1, labels: '{alertname="GraftClientsExpectOtherCluster"}' }]
 
   - name: each limit of a namespace that stays above 80% raises its own alert, also in default
     interval: 30s

@@ -9,6 +9,7 @@ import { GraftCluster, type GraftProcess } from "../support/graft-cluster.ts";
 import { missingTools } from "../support/tools.ts";
 
 const NOT_WRITTEN = "the output cannot be written: ENOSPC";
+const TYPED_BACKUP = join(import.meta.dirname, "../released/fixtures/level-4/fixture.backup.gz");
 const LARGE = "x".repeat(200_000);
 
 let cluster: GraftCluster;
@@ -37,6 +38,7 @@ const COMMANDS: Record<SubcommandName, [args: string, exitCode: number]> = {
   node: ["--name other --size 1 --data other --duration 1s", 0],
   status: ["", 1],
   kv: ["get large", 1],
+  machine: [`get --backup ${TYPED_BACKUP}`, 1],
   lock: ["a --json -- true", 0],
   elect: ["b --json -- true", 0],
   locks: ["--json", 1],
