@@ -32,16 +32,15 @@ export function obstaclesOf(nodes: number, setting: BenchSetting | undefined, go
   const intervalMs = usedHeartbeatMs({ heartbeatMs, leaseMs });
   const stepsDown = (rttMs: number): boolean => (Math.floor(rttMs / intervalMs) + 1) * intervalMs >= maxMs;
   const flags = flagsAmong(setting, ["election-timeout", "heartbeat", "rtt"]);
-  const refuse = (key: "usage.noLeader" | "usage.noLeaderIn" | "usage.noSuccessor", values = {}): UsageProblem[] => [
-    ...obstacles,
-    usageError(benchText(key, { flags, maxMs, ...values })).problem,
-  ];
-  if (layout === undefined) return stepsDown(conditions.rttMs) ? refuse("usage.noLeader") : obstacles;
+  const refuse = (text: Parameters<typeof usageError>[0]): UsageProblem[] => [...obstacles, usageError(text).problem];
+  if (layout === undefined)
+    return stepsDown(conditions.rttMs) ? refuse(benchText("usage.noLeader", { flags, maxMs })) : obstacles;
   const site = leaderSiteOf(layout);
-  if (stepsDown(quorumRttMs(layout, site))) return refuse("usage.noLeaderIn", { site });
+  if (stepsDown(quorumRttMs(layout, site))) return refuse(benchText("usage.noLeaderIn", { flags, maxMs, site }));
   if (goal === "stableLeader") return obstacles;
   const lost = lostNodesOf(layout, goal);
-  if (stepsDown(successorRttMs(layout, lost))) return refuse("usage.noSuccessor", { lost: lost.join(", ") });
+  if (stepsDown(successorRttMs(layout, lost)))
+    return refuse(benchText("usage.noSuccessor", { flags, maxMs, lost: lost.join(", ") }));
   return obstacles;
 }
 
