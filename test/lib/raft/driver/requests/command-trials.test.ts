@@ -2,7 +2,7 @@
  * The leader runs each command of a typed state machine on the state as it will be at the end of its log, and appends
  * the outcome.
  */
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { lastPosition } from "../../../../../src/lib/raft/core/log.ts";
 import { UNCOMMITTED_ENTRIES_MAX } from "../../../../../src/lib/raft/core/propose.ts";
 import { encodeOutcomeEnvelope } from "../../../../../src/lib/raft/driver/apply/envelope.ts";
@@ -311,17 +311,23 @@ describe("when slow commands from several clients queue up at the leader", () =>
   });
 
   test("key-value writes are still accepted after one client's commands have waited long in the queue", async () => {
-    const { rig, call, write, append, register } = await leaderWith({ commandMs: 180 });
+    const { rig, typedMachine, call, write, append, register } = await leaderWith({ commandMs: 180 });
     const busy = register();
     const modest = register();
     for (let sequence = 1; sequence <= 3; sequence += 1) call("setSize", 1, busy, sequence);
     rig.clock.freeze(600);
     const index = append();
     let answers = [];
-    rig.arrive("n2", rig.state.term, { type: "appendAck", matchIndex: index });
-    rig.clock.afterInput(() => {
-      answers = write(modest, 1);
+    // The first outcome uses up a turn, so the write arrives while the others wait to be applied.
+    const apply = vi.spyOn(typedMachine, "applyOutcome").mockImplementationOnce((...args) => {
+      rig.clock.freeze(50);
+      rig.clock.afterInput(() => {
+        answers = write(modest, 1);
+      });
+      apply.mockRestore();
+      return typedMachine.applyOutcome(...args);
     });
+    rig.arrive("n2", rig.state.term, { type: "appendAck", matchIndex: index });
     append();
     rig.acknowledge("n2", rig.state.term, append());
     expect(answers).toMatchObject([OK]);
