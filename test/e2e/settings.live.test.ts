@@ -48,7 +48,11 @@ test("the cluster's lease duration grows and shrinks with the election timeouts 
 test("a node warns at its start if its option size or leaseMs has no effect in the existing cluster", async () => {
   const { start, warnings } = await setUp();
   const [first] = await Promise.all(IDS.map((id) => start(id)));
-  await eventually(async () => expect((await first?.report())?.featureLevel).toBe(4));
+  const revision = await first.client.kv.put("key", "value");
+  await eventually(async () => {
+    const { appliedIndex, leaseMs } = await first.report();
+    expect([appliedIndex >= revision, leaseMs]).toEqual([true, 300]);
+  });
   await first?.close();
   const again = await start("n1", { cluster: { name: "zy", size: 5 }, leaseMs: 400 });
   expect(warnings()).toEqual([

@@ -45,7 +45,7 @@ beforeAll(async () => {
   });
   target = { cluster: "zy", servers: broker.url, callTimeoutMs: 30_000 };
   operator = await connectOperator(target);
-  await eventually(async () => expect(await node.report()).toMatchObject({ featureLevel: 4 }));
+  await eventually(async () => expect(await node.report()).toMatchObject({ role: "leader", featureLevel: 4 }));
 });
 
 afterAll(async () => {
