@@ -165,22 +165,27 @@ function* largestLeaseholder(
   return tally.largest;
 }
 
+type WatchesByKind = Map<HeldWatch["kind"], Pick<HeldWatch, "count" | "watched">>;
+
 /**
  * The example is the newest watch of a request, because the oldest were there before the leak. A request gives the
  * order only within each kind, so the example is of the kind that the client has most of.
  */
 function* largestWatcher({ leases }: StoreState, watches: Iterable<HeldWatch>): Reading<ClientShare> {
   const tally = new Tally();
-  const kindsByClient = new Map<string, Map<HeldWatch["kind"], Pick<HeldWatch, "count" | "watched">>>();
+  const kindsByClient = new Map<string, WatchesByKind>();
   for (const { sender, kind, count, watched } of watches) {
     const client = leases.get(sender?.leaseId ?? "")?.client ?? sender?.id ?? "";
     tally.add(client, count);
-    const kinds = kindsByClient.get(client) ?? new Map();
-    kindsByClient.set(client, kinds.set(kind, { count: (kinds.get(kind)?.count ?? 0) + count, watched }));
+    const kinds: WatchesByKind = kindsByClient.get(client) ?? new Map();
+    kinds.set(kind, { count: (kinds.get(kind)?.count ?? 0) + count, watched });
+    kindsByClient.set(client, kinds);
     yield LOOKUP_COST;
   }
-  const [most] = [...(kindsByClient.get(tally.largest.client)?.values() ?? [])].sort((a, b) => b.count - a.count);
-  return { ...tally.largest, ...(most && { watched: shortText(most.watched, NAME_LENGTH_MAX) }) };
+  const kinds = kindsByClient.get(tally.largest.client);
+  if (kinds === undefined) return tally.largest;
+  const most = [...kinds.values()].reduce((one, other) => (other.count > one.count ? other : one));
+  return { ...tally.largest, watched: shortText(most.watched, NAME_LENGTH_MAX) };
 }
 
 function* mostEphemeralKeys({ leases }: StoreState): Reading<ClientShare> {
