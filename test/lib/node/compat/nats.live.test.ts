@@ -24,12 +24,15 @@ afterEach(async () => {
 });
 
 const timing = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 300, heartbeatMs: 30 };
-/** This protocol has no PreVote, so a node that a busy host stalls for an election timeout would depose the leader. */
-const steadyTiming = { ...timing, electionTimeoutMinMs: 750, electionTimeoutMaxMs: 1_500 };
+/**
+ * This protocol has no PreVote, so a node that a busy host stalls for an election timeout would depose the leader. Even
+ * a single node begins another term if saving its vote takes that long.
+ */
+const steadyTiming = { ...timing, electionTimeoutMinMs: 1_500, electionTimeoutMaxMs: 3_000 };
 
 async function start(id: string, nats: GraftNodeOptions["nats"], size = 3): Promise<GraftNode> {
   const dataDir = join(folder, id);
-  const own = { cluster: { name: "zy", size }, nats, dataDir, id, timing: size === 1 ? timing : steadyTiming };
+  const own = { cluster: { name: "zy", size }, nats, dataDir, id, timing: steadyTiming };
   const node = await startNode({ protocol: "graft", ...own });
   cleanups.push(() => node.close());
   return node;
