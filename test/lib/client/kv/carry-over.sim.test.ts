@@ -67,6 +67,12 @@ const renamed = ({ old, ...rest }: Doc): Doc => ({ ...strip(rest), n: old ?? res
 const camelCased = z
   .array(z.object({ unit_price: z.number(), gift_note: z.string().optional() }))
   .transform((items) => items.map((item) => ({ unitPrice: item.unit_price, giftNote: item.gift_note })));
+const jobs = z.array(
+  z.discriminatedUnion("type", [
+    z.object({ type: z.literal("http"), n: z.number(), retries: z.number().default(3) }),
+    z.object({ type: z.literal("mail"), n: z.number() }),
+  ]),
+);
 let draws = 0;
 
 describe("when a schema strips fields from a stored value, update()", () => {
@@ -249,6 +255,40 @@ describe("when a schema strips fields from a stored value, update()", () => {
         )
         .transform((items) => items.toSorted((a, b) => a.n - b.n)),
       compute: (items) => items,
+    },
+    {
+      what: "refuses a filtered list with a field that only another kind of item knows",
+      stored: [
+        { type: "http", n: 0, retries: 1 },
+        { type: "http", n: 1, retries: 2 },
+        { type: "mail", n: 2, retries: 7 },
+      ],
+      schema: jobs.transform((items) => items.filter(({ n }) => n > 0)),
+      compute: (items) => items,
+    },
+    {
+      what: "refuses a sorted list with a field that another kind of item gets by default",
+      stored: [
+        { type: "mail", n: 2, retries: 3 },
+        { type: "http", n: 1 },
+      ],
+      schema: jobs.transform((items) => items.toSorted((a, b) => a.n - b.n)),
+      compute: (items) => items,
+    },
+    {
+      what: "refuses a sorted list with a field whose name has a default deeper in the item",
+      stored: [2, 1].map((n) => ({ n, unit: "px", size: {} })),
+      schema: z
+        .array(z.object({ n: z.number(), size: z.object({ unit: z.string().default("px") }) }))
+        .transform((items) => items.toSorted((a, b) => a.n - b.n)),
+      compute: (items) => items,
+    },
+    {
+      what: "writes a long list without unknown fields that the schema sorts, filters and gives a default",
+      stored: Array.from({ length: 2000 }, (_, at) => ({ n: 2000 - at, type: "http" })),
+      schema: jobs.transform((items) => items.filter(({ n }) => n <= 1000).sort((a, b) => a.n - b.n)),
+      compute: (items) => items,
+      written: Array.from({ length: 1000 }, (_, at) => ({ n: at + 1, type: "http", retries: 3 })),
     },
     {
       what: "refuses a sorted list in which the schema turns a number into an object",

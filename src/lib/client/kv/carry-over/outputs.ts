@@ -1,5 +1,6 @@
 /** Compares the outputs of a schema with each other, and with the stored value. */
 import { isDeepStrictEqual } from "node:util";
+import { isRecord } from "../../../errors.ts";
 import { DEPTH_MAX } from "../../../store/machine/json.ts";
 
 /** Returns what the schema makes of a JSON text, and rejects if the text fails the schema. */
@@ -8,13 +9,17 @@ export type OutputOf = (text: string) => Promise<unknown>;
 export const isContainer = (value: unknown): value is Record<string, unknown> =>
   typeof value === "object" && value !== null;
 
-/** A quick test that spares most updates the tracing. It is true if `output` has each field that is stored. */
-export function showsAll(stored: unknown, output: unknown, depth = 0): boolean {
-  if (!isContainer(stored) || depth > DEPTH_MAX) return true;
+/**
+ * A quick test that spares most updates the tracing. It is true if `output` has each field that is stored. Inside a
+ * list the values must be the stored ones too, because another item may have taken the place.
+ */
+export function showsAll(stored: unknown, output: unknown, depth = 0, isInList = false): boolean {
+  if (!isContainer(stored) || depth > DEPTH_MAX) return !isInList || stored === output;
   if (!isContainer(output)) return false;
-  if (output instanceof Map) return !Array.isArray(stored) && showsAll(stored, Object.fromEntries(output), depth);
+  const isList = Array.isArray(stored);
+  if (output instanceof Map) return !isList && showsAll(stored, Object.fromEntries(output), depth, isInList);
   return Object.keys(stored).every(
-    (name) => Object.hasOwn(output, name) && showsAll(stored[name], output[name], depth + 1),
+    (name) => Object.hasOwn(output, name) && showsAll(stored[name], output[name], depth + 1, isInList || isList),
   );
 }
 
@@ -31,12 +36,28 @@ export function agrees(output: unknown, before: unknown, after: unknown, depth =
   );
 }
 
-/** Counts the fields of each name, at all depths. */
-export function nameCounts(value: unknown, counts = new Map<string, number>(), depth = 0): Map<string, number> {
-  if (!isContainer(value) || depth > DEPTH_MAX) return counts;
-  for (const [name, part] of Object.entries(value)) {
-    if (!Array.isArray(value)) counts.set(name, (counts.get(name) ?? 0) + 1);
-    nameCounts(part, counts, depth + 1);
-  }
-  return counts;
+/**
+ * Returns the positions of the stored items that `output` does not have unchanged, in any place. Only the fields whose
+ * names are stored somewhere in the list are compared, so a new default changes no item.
+ */
+export function missingItems(stored: readonly unknown[], output: readonly unknown[]): number[] {
+  const storedNames = new Set<string>();
+  JSON.stringify(stored, (name, part) => {
+    storedNames.add(name);
+    return part;
+  });
+  const comparable = (_: string, part: unknown): unknown => {
+    if (!isRecord(part)) return typeof part === "bigint" ? Number(part) : part;
+    const names = Object.keys(part).filter((name) => storedNames.has(name));
+    return Object.fromEntries(names.sort().map((name) => [name, part[name]]));
+  };
+  const counts = new Map<string, number>();
+  const count = (item: unknown, change: number): number => {
+    const text = JSON.stringify(item, comparable);
+    const sum = (counts.get(text) ?? 0) + change;
+    counts.set(text, sum);
+    return sum;
+  };
+  for (const item of output) count(item, 1);
+  return stored.flatMap((item, at) => (count(item, -1) < 0 ? at : []));
 }
