@@ -153,7 +153,7 @@ export class Election {
     const startMs = clock.nowMs();
     const running = this.#runner.start(claim, work, options);
     const drop = (error: unknown): void =>
-      this.#context.monitor.simulator.onDroppedError?.(error, running.signal.signal, false);
+      this.#context.monitor.simulator.onDroppedError?.(error, running.signal.signal);
     // Work that passes its signal on ends with an error when that aborts, which is no failure.
     running.result.catch((error: unknown) => running.hasFailed || drop(error));
     try {

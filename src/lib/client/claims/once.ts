@@ -62,7 +62,7 @@ export async function once(
     if (!running.isInterrupted) return { ran: true };
   } catch (error) {
     thrown = { cause: error };
-    if (running.isInterrupted) context.monitor.simulator.onDroppedError?.(error, running.signal.signal, false);
+    if (running.isInterrupted) context.monitor.simulator.onDroppedError?.(error, running.signal.signal);
   }
   await claim.release();
   throw running.isInterrupted ? interrupted(name, thrown) : thrown?.cause;

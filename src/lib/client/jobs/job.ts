@@ -187,7 +187,7 @@ export class JobRun<Given> extends JobTask {
   }
 
   workDropped(error: unknown, { signal }: Grant): void {
-    this.deps.context.monitor.simulator.onDroppedError?.(error, signal, this.onError !== undefined);
+    this.deps.context.monitor.simulator.onDroppedError?.(error, signal);
   }
 
   /** Warns of work that has outlasted its drain, unless the client was closed with the request not to wait at all. */

@@ -67,11 +67,8 @@ export interface MonitorDeps {
   readonly onUnnoticed?: ((cause: GraftError) => void) | undefined;
   /** Lets the simulator follow each claim that is granted. The result is called when the claim ends. */
   readonly onClaim?: ((request: ClaimRequest, isValid: () => boolean) => (isLost: boolean) => void) | undefined;
-  /**
-   * Lets the simulator see what work has thrown after it was told to stop. `hasHandler` is true
-   * for a job with `onError`.
-   */
-  readonly onDroppedError?: ((error: unknown, signal: AbortSignal, hasHandler: boolean) => void) | undefined;
+  /** Lets the simulator see what work has thrown after it was told to stop. */
+  readonly onDroppedError?: ((error: unknown, signal: AbortSignal) => void) | undefined;
   /** Lets the simulator see each error that a job passes to its `onError`. */
   readonly onHandledError?: ((error: unknown) => void) | undefined;
   /**
