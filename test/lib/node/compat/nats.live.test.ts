@@ -28,7 +28,7 @@ const timing = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 300, heartbeat
  * This protocol has no PreVote, so a node that a busy host stalls for an election timeout would depose the leader. Even
  * a single node begins another term if saving its vote takes that long.
  */
-const steadyTiming = { ...timing, electionTimeoutMinMs: 1_500, electionTimeoutMaxMs: 3_000 };
+const steadyTiming = { ...timing, electionTimeoutMinMs: 1_500, electionTimeoutMaxMs: 2_250 };
 
 async function start(id: string, nats: GraftNodeOptions["nats"], size = 3): Promise<GraftNode> {
   const dataDir = join(folder, id);
