@@ -28,10 +28,12 @@ export function obstaclesOf(nodes: number, setting: BenchSetting | undefined, go
     obstacles.push(usageError(benchText("usage.allLost", { flags: flagsAmong(setting, ["loss"]) })).problem);
   const { layout } = conditions;
   if (goal === "election") return obstacles;
-  // At each heartbeat, a leader steps down if the last one that a majority has answered is too old.
+  // At each heartbeat, a leader steps down if the last one that a majority has answered is too old. The jitter of
+  // two messages lengthens the round trip by one `jitterMs` on average.
   const intervalMs = usedHeartbeatMs({ heartbeatMs, leaseMs });
-  const stepsDown = (rttMs: number): boolean => (Math.floor(rttMs / intervalMs) + 1) * intervalMs >= maxMs;
-  const flags = flagsAmong(setting, ["election-timeout", "heartbeat", "rtt"]);
+  const stepsDown = (rttMs: number): boolean =>
+    (Math.floor((rttMs + conditions.jitterMs) / intervalMs) + 1) * intervalMs >= maxMs;
+  const flags = flagsAmong(setting, ["election-timeout", "heartbeat", "rtt", "jitter"]);
   const refuse = (text: Parameters<typeof usageError>[0]): UsageProblem[] => [...obstacles, usageError(text).problem];
   if (layout === undefined)
     return stepsDown(conditions.rttMs) ? refuse(benchText("usage.noLeader", { flags, maxMs })) : obstacles;

@@ -103,6 +103,10 @@ describe("the command line of the benchmarks", () => {
       "failover --case crash --sites a=1,b=1,c=1 --rtt a:b=80,a:c=80,b:c=350 --election-timeout 150-300".split(" "),
       "every leader steps down",
     ],
+    [
+      "failover --election-timeout 150-300 --rtt 250 --jitter 30".split(" "),
+      "--jitter 30 --rtt 250, every leader steps",
+    ],
     ["failover --sites a=1,b=2 --rtt 400 --election-timeout 150-300".split(" "), "the leader steps down in a,"],
     ["quick --sites a=2,b=1 --rtt 400 --election-timeout 150-300".split(" "), "steps down after the loss of n1,"],
     [["failover", "--sites", "eu=1,us=2", "--case", "kill"], "nats-restart, pause-idle, site-loss"],
