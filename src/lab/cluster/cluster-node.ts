@@ -191,7 +191,11 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
    * See `NodeHandle.restart`. With `stateMachine`, the node loads that module from now on, and a running node is closed
    * first. A restart that a fault prevents is repeated when that fault ends.
    * @throws GraftError INVALID_OPTION, MACHINE_UNUSABLE, and the errors of `NodeHandle.restart`
-   * @example for (const id of cluster.nodeIds) await cluster.node(id).restart({ stateMachine: "./machine-v2.js" });
+   * @example
+   * for (const id of cluster.nodeIds) {
+   *   await cluster.node(id).restart({ stateMachine: "./machine-v2.js" });
+   *   await cluster.waitForSync();
+   * }
    */
   override async restart(options?: { readonly stateMachine?: string | URL | undefined }): Promise<void> {
     const given = optionalOptions("options", options, "an object with stateMachine");

@@ -458,8 +458,8 @@ export class Cluster {
 
   async #accessAt(site: string | null): Promise<ClusterAccess> {
     const servers = serversAt(await this.#broker, site);
-    const { security, clusterKeyFile = null, fullTiming, stateMachine = null } = this.#options;
-    return { nats: { ...security, servers }, clusterKeyFile, timing: fullTiming, stateMachine };
+    const { security, clusterKeyFile = null, fullTiming } = this.#options;
+    return { nats: { ...security, servers }, clusterKeyFile, timing: fullTiming, stateMachine: this.#stateMachine };
   }
 
   /**

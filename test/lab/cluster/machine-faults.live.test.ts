@@ -1,6 +1,7 @@
 /** An application's test moves the clock of its state machine, and deploys another version of it. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
 import { startCluster } from "../../../src/lab/cluster/cluster.ts";
 import { defineMachine } from "../../../src/lib/store/machine/definition.ts";
@@ -73,9 +74,11 @@ test("restart refuses a bad option before it stops the node, and a module that d
   expect(await commands.sign()).toEqual([1, 2]);
 });
 
-test("a new node gets the module that was given last", async () => {
+test("a new node and access() get the module that was given last", async () => {
   const { cluster, commands } = await started(1);
-  await cluster.node("n1").restart({ stateMachine: await moduleOf(2) });
+  const stateMachine = await moduleOf(2);
+  await cluster.node("n1").restart({ stateMachine });
+  expect((await cluster.access()).stateMachine).toBe(pathToFileURL(stateMachine).href);
   const added = await cluster.add();
   await cluster.node(await settledLeader(cluster)).transferLeadership(added);
   expect(await commands.sign()).toEqual([2]);
