@@ -291,6 +291,38 @@ describe("when a schema strips fields from a stored value, update()", () => {
       written: Array.from({ length: 1000 }, (_, at) => ({ n: at + 1, type: "http", retries: 3 })),
     },
     {
+      what: "writes a long sorted list without unknown fields whose items the schema converts",
+      stored: Array.from({ length: 2000 }, (_, at) => ({ n: 1999 - at, name: " tea" })),
+      schema: z
+        .array(z.object({ n: z.number().catch(0), name: z.string().trim() }))
+        .transform((items) => items.toSorted((a, b) => a.n - b.n)),
+      compute: (items) => items,
+      written: Array.from({ length: 2000 }, (_, n) => ({ n, name: "tea" })),
+    },
+    {
+      what: "writes a sorted list whose items refer to each other in the output",
+      stored: [1, 0].map((n) => ({ n, partner: 1 - n })),
+      schema: schemaOf((items) => {
+        items.sort((a: Doc, b: Doc) => a.n - b.n);
+        for (const item of items) item.partner = items[item.partner];
+        return items;
+      }),
+      compute: (items) => items.map(({ n, partner }: Doc) => ({ n, partner: partner.n })),
+      written: [0, 1].map((n) => ({ n, partner: 1 - n })),
+    },
+    {
+      what: "passes the schema's own output to the function if nothing is hidden",
+      stored: { items: [{ n: 1, name: " tea", at: "2027-01-08T10:00:20.000Z" }] },
+      schema: z
+        .object({ items: z.array(z.object({ n: z.number(), name: z.string().trim(), at: z.string() })) })
+        .transform(({ items }) => ({ items, last: items.at(-1) })),
+      compute: ({ items, last }) => {
+        last.n = 2;
+        return { items };
+      },
+      written: { items: [{ n: 2, name: "tea", at: "2027-01-08T10:00:20.000Z" }] },
+    },
+    {
       what: "refuses a sorted list in which the schema turns a number into an object",
       stored: [B, 1],
       schema: schemaOf((items) =>

@@ -1,6 +1,5 @@
 /** Compares the outputs of a schema with each other, and with the stored value. */
 import { isDeepStrictEqual } from "node:util";
-import { isRecord } from "../../../errors.ts";
 import { DEPTH_MAX } from "../../../store/machine/json.ts";
 
 /** Returns what the schema makes of a JSON text, and rejects if the text fails the schema. */
@@ -34,30 +33,4 @@ export function agrees(output: unknown, before: unknown, after: unknown, depth =
   return Object.keys({ ...Object(output), ...before }).every((name) =>
     agrees(Object(output)[name], Object(before)[name], Object(after)[name], depth + 1),
   );
-}
-
-/**
- * Returns the positions of the stored items that `output` does not have unchanged, in any place. Only the fields whose
- * names are stored somewhere in the list are compared, so a new default changes no item.
- */
-export function missingItems(stored: readonly unknown[], output: readonly unknown[]): number[] {
-  const storedNames = new Set<string>();
-  JSON.stringify(stored, (name, part) => {
-    storedNames.add(name);
-    return part;
-  });
-  const comparable = (_: string, part: unknown): unknown => {
-    if (!isRecord(part)) return typeof part === "bigint" ? Number(part) : part;
-    const names = Object.keys(part).filter((name) => storedNames.has(name));
-    return Object.fromEntries(names.sort().map((name) => [name, part[name]]));
-  };
-  const counts = new Map<string, number>();
-  const count = (item: unknown, change: number): number => {
-    const text = JSON.stringify(item, comparable);
-    const sum = (counts.get(text) ?? 0) + change;
-    counts.set(text, sum);
-    return sum;
-  };
-  for (const item of output) count(item, 1);
-  return stored.flatMap((item, at) => (count(item, -1) < 0 ? at : []));
 }
