@@ -3,12 +3,15 @@
  * `test/mutants/catalogue/recovery.txt` has the builds that are really broken.
  */
 import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { ChaosLoad } from "../../../src/lab/chaos/load.ts";
 import { type ChaosOptions, runChaos } from "../../../src/lab/chaos/run-chaos.ts";
 import { type Cluster, startCluster } from "../../../src/lab/cluster/cluster.ts";
 import type { LabWorker } from "../../../src/lab/cluster/lab-worker.ts";
 import { NO_FAULTS } from "../../../src/lab/faults/node-plan.ts";
+import * as session from "../../../src/lib/client/session/connect.ts";
 import { KvClient } from "../../../src/lib/client/session/kv-client.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
+import { eventually } from "../../support/eventually.ts";
 import { STEADY } from "../../support/live-cluster.ts";
 
 /** A run that goes straight to its recovery. */
@@ -60,9 +63,21 @@ function refuseWrites() {
   return put;
 }
 
+/** The clients also work during the recovery, so one that connects before the load ends would run an operation. */
+function connectOnlyAfterTheLoad(): void {
+  const { connectKv } = session;
+  const end = vi.spyOn(ChaosLoad.prototype, "end");
+  vi.spyOn(session, "connectKv").mockImplementation(async (options) => {
+    await eventually(() => expect(end).toHaveBeenCalled());
+    return connectKv(options);
+  });
+}
+
 describe("the warnings of a chaos run", () => {
   test("say that no fault and no operation has run, in the report and as process warnings", async () => {
-    const report = await runChaos(await start(), { level: "rough", signal: AbortSignal.abort() });
+    const cluster = await start();
+    connectOnlyAfterTheLoad();
+    const report = await runChaos(cluster, { level: "rough", signal: AbortSignal.abort() });
     expect(report).toMatchObject({ verdict: "ok", operations: 0, warnings: [NO_FAULT, NO_OPERATION] });
     const options = { type: "GraftWarning", code: "GRAFT_CHAOS" };
     expect(vi.mocked(process.emitWarning).mock.calls).toEqual(report.warnings.map((warning) => [warning, options]));
