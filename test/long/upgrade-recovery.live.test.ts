@@ -93,12 +93,14 @@ describe.skipIf(releasedMissing)(`with nodes of the latest release${releasedSkip
       onTestFinished(() => channel.close());
       const dashboard = await attachDashboard(channel, thisProcess, { port: 0, language: "en" });
       onTestFinished(dashboard.close);
-      const { nodes } = await followDashboard(dashboard.url);
+      let page = await followDashboard(dashboard.url);
       // The dashboard must always show n1 as the leader. If it mixed up the two processes named n1, the role would
       // alternate.
       const roles = [];
-      const latestRoles = () => {
-        roles.push(nodes().find(({ id }) => id === "n1")?.view?.role);
+      const latestRoles = async () => {
+        // If the earlier cluster has answered first, the dashboard turns to the present one, and a page loads again.
+        if (page.hasEnded()) page = await followDashboard(dashboard.url);
+        roles.push(page.nodes().find(({ id }) => id === "n1")?.view?.role);
         return roles.slice(-20);
       };
       await expect.poll(latestRoles).toEqual(Array(20).fill("leader"));

@@ -20,10 +20,15 @@ export async function followDashboard(url: string) {
       for (const line of lines) model.apply(JSON.parse(line));
     }
   }
-  read().catch(() => undefined);
+  let hasEnded = false;
+  const onEnd = (): void => {
+    hasEnded = true;
+  };
+  read().then(onEnd, onEnd);
   return {
     model,
     nodes: () => model.history.nodesAt(model.latestMs),
+    hasEnded: () => hasEnded,
     post: (path: string, text: string) => fetch(base + path, { method: "POST", headers, body: text }),
     close: () => ending.abort(),
   };
