@@ -147,7 +147,11 @@ test("a torn write that is injected while a node is down fails its next start, b
 test("a bit that was flipped in the log is found at the next start, and the node is replaced", async () => {
   const { cluster, followers, putMs, until } = await faultBench();
   const [one = nobody(), other = nobody()] = followers;
-  for (let n = 0; n < 5; n += 1) await putMs(1_000);
+  // Damage in the last write looks like a torn write, and a slow follower would store all entries with one.
+  for (let n = 0; n < 5; n += 1) {
+    await putMs(1_000);
+    await cluster.waitForSync({ timeoutMs: "1m" });
+  }
   await expect(cluster.node(one).corrupt("log")).rejects.toMatchObject({ code: "NODE_RUNNING" });
   await cluster.inject({ type: "crash", nodes: [one] });
   await cluster.node(one).corrupt("log");

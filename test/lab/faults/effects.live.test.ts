@@ -172,8 +172,11 @@ describe("a fault of a disk", () => {
 
   test("from tearNextWrite() crashes the node at its next write, and corrupt() then damages its log", async () => {
     const { cluster, leader, one } = shared;
-    for (let count = 0; count < 5; count += 1) await leader.put("key", Buffer.alloc(10_000));
-    await cluster.waitForSync(PATIENT);
+    // Damage in the last write looks like a torn write, and a slow follower would store all entries with one.
+    for (let count = 0; count < 5; count += 1) {
+      await leader.put("key", Buffer.alloc(10_000));
+      await cluster.waitForSync(PATIENT);
+    }
     await one.tearNextWrite();
     await expect(one.corrupt("log")).rejects.toMatchObject({ code: "NODE_RUNNING" });
     await leader.put("key", Buffer.alloc(5000));

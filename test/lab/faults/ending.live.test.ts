@@ -125,6 +125,7 @@ test("a node that could not restart during a broker outage starts when the outag
 
 test("a node with a full disk and a damaged log still fails with LOG_DAMAGED after the disk has space again", async () => {
   const { cluster, followers } = await faultBench();
+  await cluster.waitForSync({ timeoutMs: "1m" });
   await cluster.node(cluster.leader).put("a", "1");
   await cluster.waitForSync({ timeoutMs: "1m" });
   const node = cluster.node(followers[0]);
