@@ -16,10 +16,16 @@ import { parsePromptLine } from "../../src/lab/console/prompt-grammar.ts";
 import { problemLines } from "../../src/lab/console/prompt-text.ts";
 import type { RunningCluster } from "../../src/lab/console/running-cluster.ts";
 import { connectKv } from "../../src/lib/client/session/connect.ts";
-import { STEADY, settledLeader } from "../support/live-cluster.ts";
+import { STEADY, STEADY_FACTOR, settledLeader } from "../support/live-cluster.ts";
 
 /** The time limit of a put or a get. */
 const CALL_MS = 1_500;
+
+/** With these, `status` and `show` also wait for a node that the host stalls for a second. */
+const steadyTimers = {
+  ...thisProcess.timers,
+  after: (afterMs: number, callback: () => void) => thisProcess.timers.after(STEADY_FACTOR * afterMs, callback),
+};
 
 let cluster: Cluster;
 let executor: PromptExecutor;
@@ -61,7 +67,7 @@ const executorIn = (language: Language, running: RunningCluster): PromptExecutor
   new PromptExecutor({
     cluster: running,
     language,
-    timers: thisProcess.timers,
+    timers: steadyTimers,
     chaos,
     faults: () => faults.seen(performance.now()),
     columns: () => 100,
