@@ -5,12 +5,14 @@ import { Model } from "../../../src/lab/dashboard/page/model.ts";
 import { RemoteObserver } from "../../../src/lab/dashboard/remote-observer.ts";
 import { ShownCluster } from "../../../src/lab/dashboard/shown-cluster.ts";
 import { noMeasurements } from "../../../src/lib/operations/diagnostics/trace/sampling.ts";
+import { encodeStatus } from "../../../src/lib/operations/operator/node-status.ts";
 import { DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
+import { statusOf } from "../../lib/operations/operator/statuses.ts";
 import { view } from "./scripted-page.ts";
 
 export const COMMITS_PER_SECOND = 20;
 
-const CLUSTER_ID = "own";
+export const CLUSTER_ID = "own";
 const MEMBERS = ["n1", "n2", "n3"];
 const HEALTH = {
   stops: [],
@@ -22,6 +24,14 @@ const HEALTH = {
   diskFull: false,
 };
 
+/** A process that answers the dashboard. */
+interface Sender {
+  readonly id: string;
+  readonly clusterId: string;
+  readonly incarnation: string;
+  readonly role: "leader" | "follower";
+}
+
 const json = (value: object): Buffer => Buffer.from(JSON.stringify(value));
 
 export function scriptedCluster() {
@@ -30,6 +40,8 @@ export function scriptedCluster() {
     leader: "n1",
     term: 1,
     running: MEMBERS,
+    /** These answer after the members. */
+    strays: [] as Omit<Sender, "role">[],
     /** Frozen nodes keep their subscriptions, so NATS does not report that nobody listens. */
     isFrozen: false,
     isRefused: false,
@@ -47,16 +59,26 @@ export function scriptedCluster() {
   let isPageOpen = false;
   let model = new Model();
 
-  function traceOf(id: string): Buffer {
+  function senders(): Sender[] {
+    const roleOf = (id: string) => (id === state.leader ? "leader" : "follower");
+    return [
+      ...state.running.map((id): Sender => ({ id, clusterId: CLUSTER_ID, incarnation: "00", role: roleOf(id) })),
+      ...state.strays.map((stray): Sender => ({ ...stray, role: "follower" })),
+    ];
+  }
+
+  const statusReplyOf = ({ id, ...report }: Sender): Uint8Array => encodeStatus(statusOf(id, report));
+
+  function traceOf({ id, clusterId, incarnation, role }: Sender): Buffer {
     const { nowMs, leader, term, measurements } = state;
     state.measurements = noMeasurements();
     const commit = (nowMs * COMMITS_PER_SECOND) / 1000;
-    const fields = { role: id === leader ? "leader" : "follower", leader, term, commit, last: commit };
+    const fields = { role, leader, term, commit, last: commit };
     return json({
       type: "trace",
       id,
-      incarnation: "00",
-      clusterId: CLUSTER_ID,
+      incarnation,
+      clusterId,
       sentAtMs: nowMs,
       nowMs,
       members: MEMBERS,
@@ -71,6 +93,9 @@ export function scriptedCluster() {
 
   const channel = {
     cluster: "c",
+    // The nodes answer at once or never, so the wait for a status takes no time.
+    clock: { nowMs: () => state.nowMs, at: (_atMs: number, callback: () => void) => void callback() },
+    request: () => Promise.reject(new Error("the jobs are not scripted")),
     link: {
       get isUp() {
         return state.connection !== "down";
@@ -81,14 +106,16 @@ export function scriptedCluster() {
       },
     },
     send(verb: string, _to: null, _bytes: Uint8Array, { onReply, onError }) {
-      if (verb !== "trace") onError(new Error("only traces are scripted"));
-      else if (state.isRefused) onError({ code: "NATS_REFUSED" });
+      const replyOf = verb === "trace" ? traceOf : statusReplyOf;
+      if (state.isRefused) onError({ code: "NATS_REFUSED" });
       else if (state.connection === "up" && !state.isFrozen) {
-        for (const id of state.running) onReply({ bytes: traceOf(id), isNoResponders: false });
+        for (const sender of senders()) onReply({ bytes: replyOf(sender), isNoResponders: false });
         if (state.running.length === 0) onReply({ bytes: new Uint8Array(), isNoResponders: true });
       }
       return () => {};
     },
+    sendTo: () => () => {},
+    newInbox: () => "inbox",
   };
 
   function every(periodMs: number, callback: () => void): () => void {
