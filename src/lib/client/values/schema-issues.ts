@@ -3,7 +3,7 @@
  * so it is never shown. A step of a path may be the key of a dictionary, so it is shown only if the schema holds it.
  */
 
-import type { InputSchema, SchemaIssue } from "../../store/machine/definition.ts";
+import { type InputSchema, issuePath, type SchemaIssue } from "../../store/machine/definition.ts";
 import { propertyOf } from "../../thrown-value.ts";
 
 const SHOWN_ISSUES_MAX = 3;
@@ -15,8 +15,7 @@ export function issuesSummary(schema: InputSchema, value: unknown, issues: reado
   const textOf = (issue: SchemaIssue): string => {
     let path = "value";
     let part = value;
-    for (const step of issue.path ?? []) {
-      const name = String(typeof step === "object" ? step.key : step);
+    for (const name of issuePath(issue)) {
       path += names.has(name) || (Array.isArray(part) && /^\d+$/.test(name)) ? `.${name}` : ".*";
       part = propertyOf(part, name);
     }

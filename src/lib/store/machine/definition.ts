@@ -18,12 +18,13 @@ export interface SchemaIssue {
   readonly path?: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined;
 }
 
+/** The names and positions that lead to an issue. */
+export const issuePath = ({ path = [] }: SchemaIssue): string[] =>
+  Array.from(path, (step) => String(typeof step === "object" ? step.key : step));
+
 /** Describes why a value has failed its schema. `name` begins the path of each issue. */
 export function issuesText(name: string, issues: readonly SchemaIssue[]): string {
-  const textOf = ({ message, path = [] }: SchemaIssue): string => {
-    const keys = Array.from(path, (step) => String(typeof step === "object" ? step.key : step));
-    return `${[name, ...keys].join(".")}: ${message}`;
-  };
+  const textOf = (issue: SchemaIssue): string => `${[name, ...issuePath(issue)].join(".")}: ${issue.message}`;
   return issues.map(textOf).join("; ");
 }
 

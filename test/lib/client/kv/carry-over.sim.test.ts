@@ -75,6 +75,24 @@ const jobs = z.array(
 );
 let draws = 0;
 
+const byId = (items: Doc[]): Map<string, Doc> => new Map(items.map((item) => [item.id, item]));
+const Stock = z.array(z.object({ id: z.string(), n: z.number() }));
+const byN = (items: Doc[]): Doc[] => items.toSorted((a, b) => a.n - b.n);
+const date = z.number().transform((ms) => new Date(ms));
+const withTimes = (items: Doc[]): Doc[] => items.map((item) => ({ ...item, at: item.at.getTime() }));
+/** The odd ones have a further field. */
+const events = Array.from({ length: 2000 }, (_, n) => ({ n, at: n, ...(n % 2 === 1 && { note: "late" }) }));
+const payments = z.array(
+  z.discriminatedUnion("type", [
+    z.object({ type: z.literal("card"), expires: z.number() }),
+    z.object({ type: z.literal("bank") }),
+  ]),
+);
+const PAYMENTS = [
+  { type: "card", expires: 2030 },
+  { type: "bank", expires: 2031 },
+];
+
 describe("when a schema strips fields from a stored value, update()", () => {
   testRows<object>([
     {
@@ -323,6 +341,91 @@ describe("when a schema strips fields from a stored value, update()", () => {
       written: { items: [{ n: 2, name: "tea", at: "2027-01-08T10:00:20.000Z" }] },
     },
     {
+      what: "keeps a change through an index that the schema adds, and the unknown fields of that item",
+      stored: { items: [{ id: "a", ...A }] },
+      schema: z.object({ items: Stock }).transform(({ items }) => ({ items, index: byId(items) })),
+      compute: ({ items, index }) => {
+        index.get("a").n = 5;
+        return { items };
+      },
+      written: { items: [{ id: "a", ...A, n: 5 }] },
+    },
+    {
+      what: "shows the current result of a getter that the schema adds, also in a frozen object",
+      stored: { items: [{ id: "a", ...A }] },
+      schema: z.object({ items: z.array(Stock.element.readonly()) }).transform(({ items }) =>
+        Object.freeze({
+          items: Object.freeze(items),
+          get first() {
+            return this.items[0];
+          },
+        }),
+      ),
+      compute: (value) => ({ items: [raised(value.first)] }),
+      written: { items: [{ id: "a", ...raised(A) }] },
+    },
+    {
+      what: "refuses one object that the schema has made of two with unknown fields",
+      stored: { a: A, b: { ...A, _: "b" } },
+      schema: schemaOf(({ a }) => {
+        const both = strip(a);
+        return { a: both, b: both };
+      }),
+      compute: (value) => value,
+    },
+    {
+      what: "refuses a converted object with a field whose name only another list knows",
+      stored: { users: [{ id: "u", name: "Ann" }], groups: [{ id: "g", name: "Ops" }] },
+      schema: z.object({
+        users: z.array(z.object({ id: z.string(), name: z.string() })).transform(byId),
+        groups: z.array(z.object({ id: z.string() })).transform(byId),
+      }),
+      compute: ({ groups }) => ({ users: [], groups: [...groups.values()] }),
+    },
+    ...Object.entries({
+      "checks its type": payments,
+      "moves the items before it checks them": z.preprocess((items: Doc) => items.toReversed(), payments),
+      "accepts any value for it": z
+        .array(z.any())
+        .transform((items) => items.map((item) => (item.type === "card" ? item : { type: "bank" }))),
+    }).map(([how, list]) => ({
+      what: `refuses a renamed list with a field that only another kind of item knows, if the schema ${how}`,
+      stored: { old: PAYMENTS },
+      schema: z.object({ old: list }).transform(({ old }) => ({ items: old })),
+      compute: ({ items }: Doc) => ({ old: items }),
+    })),
+    {
+      what: "writes a list that the schema turns into a Map, although a field accepts any value",
+      stored: ["a", "b"].map((id) => ({ id, n: 0, at: 1 })),
+      schema: z.array(z.object({ id: z.string(), n: z.number().catch(0), at: date })).transform(byId),
+      compute: (items) => withTimes([raised(items.get("b"))]),
+      written: [{ id: "b", n: 1, at: 1 }],
+    },
+    {
+      what: "writes a long list that the schema renames before it checks it",
+      stored: { old: events },
+      schema: z.preprocess(
+        ({ old, items }: Doc) => ({ items: old ?? items }),
+        z.object({ items: z.array(z.object({ n: z.number(), at: z.number(), note: z.string().optional() })) }),
+      ),
+      compute: ({ items }) => ({ items: items.slice(1) }),
+      written: { items: events.slice(1) },
+    },
+    {
+      what: "writes a long sorted list whose converted items have an optional field",
+      stored: events.toReversed(),
+      schema: z.array(z.object({ n: z.number(), at: date, note: z.string().optional() })).transform(byN),
+      compute: withTimes,
+      written: events,
+    },
+    {
+      what: "writes a long sorted list whose converted items keep any field",
+      stored: events.toReversed(),
+      schema: z.array(z.looseObject({ n: z.number(), at: date })).transform(byN),
+      compute: withTimes,
+      written: events,
+    },
+    {
       what: "refuses a sorted list in which the schema turns a number into an object",
       stored: [B, 1],
       schema: schemaOf((items) =>
@@ -448,6 +551,23 @@ test(
     });
     await expect(update).rejects.toThrow(/with a spread, or use a schema that keeps unknown fields .*"_"/);
     expect((await kv.get("copy"))?.json()).toEqual([{ n: 1 }]);
+  }, "cluster of 1"),
+);
+
+test(
+  "an object that the schema shares with the program has no marks after an update, even a failed one",
+  simulated(async (sim) => {
+    const { kv } = sim.client();
+    const euro = { n: 1 };
+    const docs = kv.json(
+      "",
+      schemaOf(() => ({ currency: euro })),
+    );
+    await kv.put("doc", JSON.stringify({ currency: A }));
+    await docs.update("doc", () => ({ currency: { ...euro } }));
+    expect((await kv.get("doc"))?.json()).toEqual({ currency: A });
+    await expect(docs.update("doc", () => Promise.reject(new Error("no")))).rejects.toThrow("no");
+    expect(Reflect.ownKeys(euro)).toEqual(["n"]);
   }, "cluster of 1"),
 );
 
