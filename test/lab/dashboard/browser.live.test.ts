@@ -351,9 +351,15 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       ];
       await graft.kv.transact({ write: keys.map((key) => ({ put: key, value: `${"v".repeat(5000)}end` })) });
       await tab("Store");
-      await expect
-        .poll(() => page.locator("#keys td:first-child").allInnerTexts())
-        .toEqual(["a\\tb", "a\\n\nb", ...keys.slice(2, 5), "a\\u{a0}b", "a\\u{200b}b", "e\\u{301}", ...keys.slice(8)]);
+      await expect.poll(() => page.locator("#keys td:first-child").allInnerTexts()).toEqual(keys);
+      const drawnMarks = (marks) => marks.map((mark) => JSON.parse(getComputedStyle(mark, "::before").content));
+      expect(await page.locator("#keys .escape").evaluateAll(drawnMarks)).toEqual([
+        "\\t",
+        "\\n",
+        "\\u{a0}",
+        "\\u{200b}",
+        "\\u{301}",
+      ]);
       await count("#keys .space").toBe(5);
       await page
         .locator("#keys tr", { hasText: `${long}2` })
@@ -369,6 +375,39 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       expect(await page.locator("#keys *").count()).toBeLessThan(30);
       await click("All keys");
       await count("#keys tbody tr").toBe(keys.length);
+    });
+
+    test("a value of the Store tab is copied as it is stored, keeps its emoji, and has its lines only when it is opened", async () => {
+      const value = JSON.stringify(["❤️", "👨‍👩‍👧", 1, 2, 3, 4], null, 2);
+      await graft.kv.put("list", value);
+      await tab("Store");
+      const shown = page.locator("#keys td:nth-child(2) code");
+      const selectedText = async () => {
+        await shown.selectText();
+        return page.evaluate(() => getSelection().toString());
+      };
+      await expect.poll(selectedText).toBe(value);
+      await count("#keys .escape").toBe(7);
+      const { height } = await shown.boundingBox();
+      await page.locator("#store input[type=search]").fill("list");
+      await expect.poll(async () => (await shown.boundingBox()).height).toBeGreaterThan(2 * height);
+      expect(await selectedText()).toBe(value);
+    });
+
+    test("the ring names the site of each node, and cuts off no label on a phone", async () => {
+      const sites = await startDashboardCluster("--sites", "eu-central-1=2,us=2,ap-southeast-1=1", ...STEADY_FLAGS);
+      onTestFinished(sites.stop);
+      const phone = await open(sites.url);
+      await phone.setViewportSize({ width: 390, height: 664 });
+      await expect
+        .poll(() => phone.locator("#ring .site").allTextContents())
+        .toEqual(["eu-central-1", "eu-central-1", "us", "us", "ap-southeas…"]);
+      const cutOff = (texts) =>
+        texts.flatMap((text) => {
+          const [own, ring] = [text, text.closest("svg")].map((element) => element.getBoundingClientRect());
+          return text.textContent !== "" && (own.left < ring.left || own.right > ring.right) ? text.textContent : [];
+        });
+      await expect.poll(() => phone.locator("#ring .node text").evaluateAll(cutOff)).toEqual([]);
     });
 
     test("a scrolled page shows that the command has stopped or was started again, and a control says that it has failed", async () => {

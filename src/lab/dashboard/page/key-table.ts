@@ -25,7 +25,7 @@ export function keyTable(readOn: (key: string) => void) {
 
   function valueParts({ key, text, isCut, bytes }: KeyView, isOpen: boolean): Child[] {
     if (text === null) return [html("small", {}, t("store.bytes", { count: bytes }))];
-    const shown = text.length > MARKED_LENGTH_MAX ? html("code", { class: "exact" }, text) : exactText(text);
+    const shown = text.length > MARKED_LENGTH_MAX ? html("code", { class: "exact" }, text) : exactText(text, isOpen);
     if (isCut !== true) return [shown];
     if (isOpen) return [shown, html("p", { class: "note" }, t("store.rest", { count: bytes }))];
     return [shown, " ", button({}, () => readOn(key), t("store.readOn"))];

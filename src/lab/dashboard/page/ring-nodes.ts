@@ -28,10 +28,8 @@ export function roleName({ isDown, isStarting, isRemoved, view }: NodeAt, isAtta
 }
 
 /** The node's menu has the whole name of a long site. */
-function withSite(role: string, site: string | null): string {
-  if (site === null) return role;
-  return `${site.length > SITE_LENGTH_MAX ? `${site.slice(0, SITE_LENGTH_MAX - 1)}…` : site} · ${role}`;
-}
+const siteLabel = (site: string): string =>
+  site.length > SITE_LENGTH_MAX ? `${site.slice(0, SITE_LENGTH_MAX - 1)}…` : site;
 
 export function stateClass({ isDown, isStarting, isRemoved, view }: NodeAt): string {
   if (isRemoved) return "removed";
@@ -80,6 +78,7 @@ function createNode(id: string) {
   const term = svg("text", { class: "term", y: 24 });
   const role = svg("text", { class: "role" });
   const detail = svg("text");
+  const site = svg("text", { class: "site" });
   const element = svg(
     "g",
     { "data-node": id, role: "button", tabindex: 0, "aria-haspopup": "dialog" },
@@ -90,9 +89,9 @@ function createNode(id: string) {
     svg("path", { class: "cross", d: "M-5-31l10 10m0-10l-10 10" }),
     svg("text", { class: idClass, y: 6 }, shownId),
     // The spaces separate the parts of the accessible name.
-    ...[term, role, detail].flatMap((text) => [" ", text]),
+    ...[term, role, detail, site].flatMap((text) => [" ", text]),
   );
-  return { element, term, role, detail };
+  return { element, term, role, detail, site };
 }
 
 interface NodeOptions {
@@ -119,7 +118,7 @@ export function ringNodes() {
       (drawn, node) => {
         const { id, view } = node;
         const place = places.get(id) ?? { x: 0, y: 0 };
-        const role = withSite(roleName(node, isAttached), sites?.[id] ?? null);
+        const role = roleName(node, isAttached);
         const fault = faultName(node, moment.faults);
         const detail = fault ?? detailOf(node, moment);
         const isCompact = unitPx * scale < COMPACT_BELOW_PX && (view?.term ?? 0) <= COMPACT_TERM_MAX;
@@ -132,6 +131,8 @@ export function ringNodes() {
         rebuild(drawn.term, [view?.term, isCompact], () => (view === null ? [] : termLabel(view.term, isCompact)));
         setText(set(drawn.role, { y: isAbove ? (detail === "" ? -64 : -64 - line) : 77 }), role);
         setText(set(drawn.detail, { class: "detail", y: isAbove ? -64 : 77 + line }), detail);
+        // The site stands on the inner side, because the margin has no room for a third or a longer line.
+        setText(set(drawn.site, { y: isAbove ? 72 : -58 }), siteLabel(sites?.[id] ?? ""));
         for (const text of drawn.element.querySelectorAll("text"))
           if (text.textContent !== "") measurers.push(() => placedBox(text.getBBox(), place, scale));
       },
