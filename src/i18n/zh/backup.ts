@@ -51,6 +51,6 @@ export const BACKUP_ZH = {
   "machine.store": "仅内置存储",
   "machine.bytes": "应用自己的状态机",
   "machine.sized": "应用自己的状态机，{size}",
-  "machine.typed": "应用自己的状态机（类型化）",
+  "machine.typed": "应用自己的状态机（带类型）",
   "machine.unknown": "未记录",
 } as const;

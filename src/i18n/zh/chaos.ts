@@ -2,8 +2,8 @@
 export const CHAOS_ZH = {
   "usage.needsChaos": "{option} 要与 --chaos 同用：请一并给出 --chaos gentle、rough、brutal 或 greedy。",
   "usage.missingOption": "缺少 {option}，它没有默认值。",
-  "allowed.chaos": "gentle、rough、brutal 或 greedy",
-  "allowed.seed": "0 到 999999999 的整数",
+  "allowed.chaos": " gentle、rough、brutal 或 greedy",
+  "allowed.seed": " 0 到 999999999 的整数",
   "allowed.history": "要写入的文件",
   "help.chaos": "在客户端读写、检查器监视的同时随机注入故障；最后解除所有故障并给出结论",
   "help.seed": "--chaos 的种子，决定制造哪些故障：种子相同，计划相同（默认随机，并会显示）",

@@ -39,7 +39,7 @@ export const FINDINGS_ZH = {
     "最近 {time} 内，{node} 的事件循环有 {percent}% 的时间被耽搁，主要是因为{handler}。其他调用都要等待这个处理函数，请让它更快。",
 
   modules: "各节点的状态机模块不同：{modules}。命令由当时的领导者执行，请完成这次部署。",
-  "modules.one": "{hash} 用于 {nodes}",
+  "modules.one": "{nodes} 上是 {hash}",
   "modules.leader": "{node}（领导者）",
   "modules.separator": "；",
 

@@ -7,7 +7,7 @@ export const GRAFT_ZH = {
   "graft.howToRestart": "节点要在它所在的主机上重启：请在那里用相同的 --data 再次运行 graft node。",
   "graft.howToUnlock": "持有者结束时锁才会释放。可用 graft locks 查看持有者，用 graft clients evict 终止它的租约。",
   "help.usageWithOperands": "用法：{program} [选项] {operands}",
-  "allowed.switch": "1、true、yes 或 on；0、false、no 或 off",
+  "allowed.switch": " 1、true、yes 或 on；0、false、no 或 off",
   "summary.cluster": "在一个进程中运行整个集群，可观察它或注入故障",
   "summary.node": "运行一个节点",
   "summary.status": "查看集群及各节点的健康状况",

@@ -17,7 +17,7 @@ export const PROMPT_ZH: Readonly<Record<keyof typeof PROMPT_EN, string>> = {
 
   "prompt.unknown": "没有“{keyword}”这个命令。",
   "prompt.commands": "可用命令：{commands}",
-  "prompt.simulatedOnly": "{keyword} 只有模拟器才能做到（graft simulate --scenario 文件），真实集群做不到。",
+  "prompt.simulatedOnly": "{keyword} 只能在模拟器中使用（graft simulate --scenario 文件），不能用于真实集群。",
   "prompt.noLocks": "要获取锁，请在另一个终端运行 graft lock。",
   "prompt.noClear": "已有的输出无法清除。输入 help 可查看所有命令。",
   "prompt.needsLink": "请使用 link 命令。作用于所有链路：{example}",

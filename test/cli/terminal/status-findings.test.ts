@@ -161,7 +161,7 @@ test("different modules are shown with their nodes, and the cluster stays health
   const status = withModules("abb");
   expect(status.state).toBe("healthy");
   expect(addedLines(status)).toEqual([expect.stringContaining("aaaaaaaaaaaa on n1 (leader); bbbbbbbbbbbb on n2, n3.")]);
-  expect(addedLines(status, "zh")).toEqual([expect.stringContaining("bbbbbbbbbbbb 用于 n2、n3")]);
+  expect(addedLines(status, "zh")).toEqual([expect.stringContaining("n2、n3 上是 bbbbbbbbbbbb")]);
   expect(essenceOfFindings(status)).not.toEqual(essenceOfFindings(withModules("bbb")));
 });
 
