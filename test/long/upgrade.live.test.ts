@@ -129,6 +129,7 @@ describe.skipIf(releasedMissing)(`an upgrade from the latest release${releasedSk
   const title =
     "at level %i fails no call and loses no write, lock, queued request, ephemeral key or watch of a client of either version";
 
+  // Only the previous release can still be held at level 3.
   test.each([4, 3])(title, async (firstLevel) => {
     const cluster = await MixedCluster.open(RELEASED_CONFIGURATION, { stateMachine: STATE_MACHINE });
     // The old nodes keep their level, so only an upgraded leader can raise it.

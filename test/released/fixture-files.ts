@@ -22,10 +22,13 @@ interface OkResponse {
 /** The folders of the releases that have feature level 4. */
 export const LEVEL_4_RELEASES: readonly string[] = releasesSince("0.16.0").map(fixtureFolderOf);
 
+/** The fixtures of the only release that could both hold a typed state machine at level 3, and raise it. */
+export const MACHINE_HELD_AT_LEVEL_3 = `${fixtureFolderOf("0.16.0")}/typed-level-3`;
+
 /** The fixtures of typed state machines at feature level 3. */
 export const MACHINES_WITH_COMMANDS: readonly string[] = [
   `${fixtureFolderOf("0.15.0")}/typed`,
-  ...LEVEL_4_RELEASES.map((commit) => `${commit}/typed-level-3`),
+  MACHINE_HELD_AT_LEVEL_3,
 ];
 
 export function fixturesOf<Manifest>(commit: string) {

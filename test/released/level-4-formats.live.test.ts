@@ -15,6 +15,7 @@ import {
   type Exchange,
   fixturesOf,
   LEVEL_4_RELEASES,
+  MACHINE_HELD_AT_LEVEL_3,
   MACHINES_WITH_COMMANDS,
   okResponse,
   rawClient,
@@ -90,12 +91,12 @@ describe.each(["level-4", ...LEVEL_4_RELEASES.map((commit) => `${commit}/typed`)
   },
 );
 
-describe.each(LEVEL_4_RELEASES)("with the fixtures of the release %s", (commit) => {
-  test("a folder whose state machine has logged commands before its outcomes opens without their handlers", async () => {
-    const { manifest, dataFolderOf } = fixturesOf<{ raised: Round }>(`${commit}/typed-level-3`);
-    await expectOpens(await dataFolderOf("raised/a"), manifest.raised);
-  });
+test("a folder whose state machine has logged commands before its outcomes opens without their handlers", async () => {
+  const { manifest, dataFolderOf } = fixturesOf<{ raised: Round }>(MACHINE_HELD_AT_LEVEL_3);
+  await expectOpens(await dataFolderOf("raised/a"), manifest.raised);
+});
 
+describe.each(LEVEL_4_RELEASES)("with the fixtures of the release %s", (commit) => {
   test("the formation file of each founder has version 2, and is read with the level of its proposal", async () => {
     const { manifest, unzipped, dataFolderOf } = fixturesOf<{ clusterId: string; voters: Member[] }>(commit);
     const proposal = { clusterId: manifest.clusterId, members: manifest.voters, featureLevel: 4 };

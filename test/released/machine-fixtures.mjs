@@ -1,7 +1,6 @@
 /**
  * The part of `write-fixtures.mjs` that runs a typed state machine. It writes a data folder without a snapshot, the
- * same folder later with commands both in its snapshot and in its log, and a backup. If the cluster is held at a
- * `featureLevel`, it also writes that folder after the level has risen.
+ * same folder later with commands both in its snapshot and in its log, and a backup.
  */
 import { writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -27,14 +26,14 @@ async function useEveryCommand({ commands }, name) {
   }
 }
 
-export async function writeMachineFixtures({ release, data, target, featureLevel }) {
+export async function writeMachineFixtures({ release, data, target }) {
   // The nodes of the other fixtures have the same cluster name, so this cluster needs a broker of its own.
   const host = await release.startCluster({ name: "host", size: 1 });
   const { servers } = (await host.access()).nats;
   const { exchange } = await startTap(servers);
   const access = { servers, cluster: "fixture", callTimeoutMs: 30_000 };
   const dataDir = join(data, basename(target));
-  const start = (more = { featureLevel }) =>
+  const start = () =>
     release.startNode({
       id: "a",
       cluster: { name: "fixture", size: 1 },
@@ -42,7 +41,6 @@ export async function writeMachineFixtures({ release, data, target, featureLevel
       dataDir,
       stateMachine: new URL("ledger-machine.mjs", import.meta.url),
       snapshotEvery: SNAPSHOT_EVERY,
-      ...more,
     });
 
   /** Uses a new client, whose session keeps the result of the last command. Returns that command and the state. */
@@ -75,13 +73,5 @@ export async function writeMachineFixtures({ release, data, target, featureLevel
   copyZipped(file, join(target, "fixture.backup"));
   await node.close();
 
-  const manifest = { early, late };
-  if (featureLevel !== undefined) {
-    node = await start({});
-    await until(async () => (await release.clusterStatus(access)).nodes[0]?.detail?.machine?.logs === "outcomes");
-    manifest.raised = await runCommands("raised");
-    await node.close();
-    copyFolder(dataDir, join(target, "raised/a"));
-  }
-  writeFileSync(join(target, "manifest.json"), `${JSON.stringify(manifest, null, 2)}\n`);
+  writeFileSync(join(target, "manifest.json"), `${JSON.stringify({ early, late }, null, 2)}\n`);
 }

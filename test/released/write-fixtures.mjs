@@ -209,7 +209,6 @@ const manifest = {
 writeFileSync(join(target, "manifest.json"), `${JSON.stringify(manifest, null, 2)}\n`);
 
 await writeMachineFixtures({ release, data, target: join(target, "typed") });
-await writeMachineFixtures({ release, data, target: join(target, "typed-level-3"), featureLevel: 3 });
 await writeShardCounts({ release, target: join(target, "job-records-with-counts.json") });
 
 // The second configuration revokes the key of `batch`.
