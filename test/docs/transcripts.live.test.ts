@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { hasTerminal, Terminal, THREE_NODES_COMMITTED } from "../e2e/run-terminal.ts";
-import { testFolder } from "../support/live-cluster.ts";
+import { STEADY_FLAGS, testFolder } from "../support/live-cluster.ts";
 import { codeBlocksOf, ROOT, read } from "./pages.ts";
 
 const shapeOf = (text: string): string =>
@@ -55,12 +55,14 @@ describe.each([
 
   test.skipIf(!hasTerminal)("shows what graft cluster really prints after the leader's site is isolated", async () => {
     const { args, lines } = transcriptOf("cluster --sites");
-    const terminal = new Terminal(args);
+    const terminal = new Terminal([...args, ...STEADY_FLAGS]);
     await terminal.seen(THREE_NODES_COMMITTED);
     terminal.type("transfer n1\r");
     await terminal.seen(/^n1 +eu +(leader|领导者) /m);
     terminal.type("isolate eu\r");
-    for (const line of lines) await expect.poll(() => shapeOf(terminal.text())).toContain(line);
+    // The first election has printed some of these lines too.
+    const sinceIsolation = () => shapeOf(terminal.text()).match(/N > isolate eu.*/s)?.[0] ?? "";
+    for (const line of lines) await expect.poll(sinceIsolation).toContain(line);
     terminal.type("quit\r");
     expect(await terminal.exitCode()).toBe(0);
   });

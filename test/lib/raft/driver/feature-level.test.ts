@@ -76,14 +76,19 @@ describe.each([1, 2, 3])("a cluster at feature level %i", (featureLevel) => {
 });
 
 describe("a follower whose leader holds the cluster below the floor", () => {
-  const read = { type: "read", consistency: "stale", query: Uint8Array.of(0x52, 0), namespace: "shop" } as const;
+  const read = { type: "read", consistency: "stale", query: Uint8Array.of(0x52, 0) } as const;
 
-  test.each([
-    [2, [{ code: "NOT_LEADER" }]],
-    [3, []],
-  ])("admits a read in a namespace only from level 3 on (level %i)", async (featureLevel, expected) => {
-    const rig = await follower({ featureLevel, preferences: POSTPONED });
-    expect(rig.request(read).answers).toMatchObject(expected);
+  describe.each([
+    ["a read in a namespace", { ...read, namespace: "shop" }],
+    ["a query of the store", { ...read, store: { waitMs: 0 } }],
+  ])("admits %s", (_, request) => {
+    test.each([
+      [2, [{ code: "NOT_LEADER" }]],
+      [3, []],
+    ])("only from level 3 on (level %i)", async (featureLevel, expected) => {
+      const rig = await follower({ featureLevel, preferences: POSTPONED });
+      expect(rig.request(request).answers).toMatchObject(expected);
+    });
   });
 
   test("names the leader when it refuses a command", async () => {
