@@ -82,6 +82,8 @@ const date = z.number().transform((ms) => new Date(ms));
 const withTimes = (items: Doc[]): Doc[] => items.map((item) => ({ ...item, at: item.at.getTime() }));
 /** The odd ones have a further field. */
 const events = Array.from({ length: 2000 }, (_, n) => ({ n, at: n, ...(n % 2 === 1 && { note: "late" }) }));
+const Events = z.array(z.object({ n: z.number(), at: z.number(), note: z.string().optional() }));
+const FALLBACK = { n: 0 };
 const payments = z.array(
   z.discriminatedUnion("type", [
     z.object({ type: z.literal("card"), expires: z.number() }),
@@ -365,13 +367,55 @@ describe("when a schema strips fields from a stored value, update()", () => {
       written: { items: [{ id: "a", ...raised(A) }] },
     },
     {
-      what: "refuses one object that the schema has made of two with unknown fields",
+      what: "keeps the fields of two objects that the schema has made one",
       stored: { a: A, b: { ...A, _: "b" } },
       schema: schemaOf(({ a }) => {
         const both = strip(a);
         return { a: both, b: both };
       }),
       compute: (value) => value,
+      written: { a: A, b: { ...A, _: "b" } },
+    },
+    {
+      what: "keeps a change through an index that has been stored too",
+      stored: { items: [{ id: "a", ...A }], last: { id: "a", ...A } },
+      schema: z.object({ items: Stock }).transform(({ items }) => ({ items, last: items.at(-1) })),
+      compute: (value) => {
+        value.last.n = 5;
+        return value;
+      },
+      written: { items: [{ id: "a", ...A, n: 5 }], last: { id: "a", ...A, n: 5 } },
+    },
+    {
+      what: "gives a constant of the program nothing of the stored object that the schema has replaced with it",
+      stored: [{ n: "none", _: "a" }],
+      schema: z.array(z.object({ n: z.number() }).catch(FALLBACK)),
+      compute: (items) => [...items, FALLBACK, { ...FALLBACK }],
+      written: [{ n: 0, _: "a" }, { n: 0 }, { n: 0 }],
+    },
+    {
+      what: "keeps the fields of a sealed object in its spread",
+      stored: [A],
+      schema: z.array(z.object({ n: z.number() }).transform(Object.seal)),
+      compute: (items) => items.map(raised),
+      written: [raised(A)],
+    },
+    {
+      what: "writes a long list that one variant of a union wraps",
+      stored: events,
+      schema: z.union([z.object({ items: Events }), Events.transform((items) => ({ items }))]),
+      compute: ({ items }) => ({ items }),
+      written: { items: events },
+    },
+    {
+      what: "writes a long list that the schema wraps before it converts the items",
+      stored: events,
+      schema: z.preprocess(
+        (value) => (Array.isArray(value) ? { items: value } : value),
+        z.object({ items: z.array(Events.element.extend({ at: date })) }),
+      ),
+      compute: ({ items }) => ({ items: withTimes(items) }),
+      written: { items: events },
     },
     {
       what: "refuses a converted object with a field whose name only another list knows",
@@ -391,8 +435,8 @@ describe("when a schema strips fields from a stored value, update()", () => {
     }).map(([how, list]) => ({
       what: `refuses a renamed list with a field that only another kind of item knows, if the schema ${how}`,
       stored: { old: PAYMENTS },
-      schema: z.object({ old: list }).transform(({ old }) => ({ items: old })),
-      compute: ({ items }: Doc) => ({ old: items }),
+      schema: z.object({ old: list }).transform(({ old }) => ({ items: old.map(({ type, ...rest }) => [type, rest]) })),
+      compute: ({ items }: Doc) => ({ old: items.map(([type, rest]) => ({ type, ...rest })) }),
     })),
     {
       what: "writes a list that the schema turns into a Map, although a field accepts any value",
@@ -404,10 +448,7 @@ describe("when a schema strips fields from a stored value, update()", () => {
     {
       what: "writes a long list that the schema renames before it checks it",
       stored: { old: events },
-      schema: z.preprocess(
-        ({ old, items }: Doc) => ({ items: old ?? items }),
-        z.object({ items: z.array(z.object({ n: z.number(), at: z.number(), note: z.string().optional() })) }),
-      ),
+      schema: z.preprocess(({ old, items }: Doc) => ({ items: old ?? items }), z.object({ items: Events })),
       compute: ({ items }) => ({ items: items.slice(1) }),
       written: { items: events.slice(1) },
     },
@@ -551,23 +592,6 @@ test(
     });
     await expect(update).rejects.toThrow(/with a spread, or use a schema that keeps unknown fields .*"_"/);
     expect((await kv.get("copy"))?.json()).toEqual([{ n: 1 }]);
-  }, "cluster of 1"),
-);
-
-test(
-  "an object that the schema shares with the program has no marks after an update, even a failed one",
-  simulated(async (sim) => {
-    const { kv } = sim.client();
-    const euro = { n: 1 };
-    const docs = kv.json(
-      "",
-      schemaOf(() => ({ currency: euro })),
-    );
-    await kv.put("doc", JSON.stringify({ currency: A }));
-    await docs.update("doc", () => ({ currency: { ...euro } }));
-    expect((await kv.get("doc"))?.json()).toEqual({ currency: A });
-    await expect(docs.update("doc", () => Promise.reject(new Error("no")))).rejects.toThrow("no");
-    expect(Reflect.ownKeys(euro)).toEqual(["n"]);
   }, "cluster of 1"),
 );
 

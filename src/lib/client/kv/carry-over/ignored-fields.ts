@@ -5,9 +5,9 @@
  * The fields of one name at one depth are replaced together, so that a long list takes few questions. But a field
  * counts as read only on evidence of its own, because each of those objects may have another schema.
  */
-import { inspect } from "node:util";
 import { issuePathsOf } from "../../values/json-value.ts";
 import type { HiddenField } from "./origins.ts";
+import { reachableFrom } from "./outputs.ts";
 
 /** What the schema has made of a variant of the stored text. */
 export interface SchemaAnswer {
@@ -20,8 +20,6 @@ type Ask = (variant: string) => Promise<SchemaAnswer>;
 /** Each field has nonsense of its own, by which it can be found in the output. */
 const nonsenseFor = ({ source }: HiddenField): string => `[["graft-ts probe ${source.start}?"]]`;
 const NONSENSE = /graft-ts probe (\d+)\?/g;
-
-const WHOLE = { depth: null, maxArrayLength: null, maxStringLength: null, customInspect: false };
 
 const groupOf = ({ name, objectPath }: HiddenField): string => `${objectPath.length}/${name}`;
 
@@ -80,17 +78,21 @@ export class IgnoredFields {
 }
 
 function shownIn(output: unknown, fields: readonly HiddenField[]): ReadonlySet<HiddenField> {
-  const starts = new Set(Array.from(inspect(output, WHOLE).matchAll(NONSENSE), ([, start]) => Number(start)));
+  const texts = reachableFrom([output]).filter((part) => typeof part === "string");
+  const starts = new Set(Array.from(texts.join().matchAll(NONSENSE), ([, start]) => Number(start)));
   return new Set(fields.filter(({ source }) => starts.has(source.start)));
 }
 
 /**
- * Returns all fields if as many objects have an issue, because the schema may have renamed their paths. Otherwise it
- * returns those whose paths have one. All fields have the same depth.
+ * Returns all fields if as many objects have an issue, because the schema may have moved them. Otherwise it returns
+ * those whose own paths have one. All fields have the same depth.
  */
 function refusedBy(error: unknown, fields: readonly HiddenField[]): ReadonlySet<HiddenField> {
-  const depth = fields[0]?.objectPath.length;
-  const paths = new Set(issuePathsOf(error).map((path) => JSON.stringify(path.slice(0, depth))));
-  if (paths.size === fields.length) return new Set(fields);
-  return new Set(fields.filter(({ objectPath }) => paths.has(JSON.stringify(objectPath))));
+  const paths = issuePathsOf(error);
+  const objectsAt = (depth = 0): ReadonlySet<string> =>
+    new Set(paths.map((path) => JSON.stringify(path.slice(0, depth))));
+  const inPlace = objectsAt(fields[0]?.objectPath.length);
+  const shortest = paths.reduce((least, { length }) => Math.min(least, length), Number.POSITIVE_INFINITY);
+  if (inPlace.size === fields.length || objectsAt(shortest - 1).size === fields.length) return new Set(fields);
+  return new Set(fields.filter(({ objectPath }) => inPlace.has(JSON.stringify(objectPath))));
 }

@@ -6,12 +6,11 @@
  * its output must be rotated in the same way.
  */
 import { DEPTH_MAX, isPlain } from "../../../store/machine/json.ts";
-import { agrees, isContainer, type OutputOf } from "./outputs.ts";
+import { agrees, isContainer, type OutputOf, partIn } from "./outputs.ts";
 
 type Path = readonly string[];
 
-const partAt = (value: unknown, path: Path): unknown =>
-  path.reduce((part, name) => (part instanceof Map ? part.get(name) : Object(part)[name]), value);
+const partAt = (value: unknown, path: Path): unknown => path.reduce(partIn, value);
 
 /** A pair only loses its first item. Rotating it would reverse it, which a schema that reverses lists would follow. */
 const rotated = (list: unknown): unknown =>

@@ -5,12 +5,6 @@
 import { DEPTH_MAX } from "../../../store/machine/json.ts";
 import { isContainer } from "./outputs.ts";
 
-/** Returns the items of what the schema has made of a list, which may also be a Map, a Set or a dictionary. */
-export function itemsOf(output: unknown): readonly unknown[] {
-  if (output instanceof Map || output instanceof Set) return [...output.values()];
-  return isContainer(output) ? Object.values(output) : [];
-}
-
 /**
  * Returns the positions of the stored items that `output` does not have unchanged, in any place. A field is compared
  * only if some stored item has its name at its depth, so a new default changes no item.

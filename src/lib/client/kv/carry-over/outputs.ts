@@ -8,6 +8,22 @@ export type OutputOf = (text: string) => Promise<unknown>;
 export const isContainer = (value: unknown): value is Record<string, unknown> =>
   typeof value === "object" && value !== null;
 
+export const partIn = (value: unknown, name: string): unknown =>
+  value instanceof Map ? value.get(name) : Object(value)[name];
+
+/** Returns the items of a list, a Map or a Set, or the values of any other object. */
+export function innerParts(value: unknown): readonly unknown[] {
+  if (value instanceof Map || value instanceof Set) return [...value.values()];
+  return isContainer(value) ? Object.values(value) : [];
+}
+
+/** Returns `values` and all that can be reached from them, each once. It does not look inside the keys of `closed`. */
+export function reachableFrom(values: readonly unknown[], closed?: ReadonlyMap<unknown, unknown>): unknown[] {
+  const reached = new Set(values);
+  for (const value of reached) if (!closed?.has(value)) for (const part of innerParts(value)) reached.add(part);
+  return [...reached];
+}
+
 /**
  * A quick test that spares most updates the tracing. It is true if `output` has each field that is stored. Inside a
  * list the values must be the stored ones too, because another item may have taken the place.
