@@ -93,7 +93,7 @@ test.each([
 
 test.each([
   ["en", /"crash" assumes that NATS sends disconnect events.* For a lost host or region, read the column "pause"/],
-  ["zh", /“崩溃后”一列假定NATS会发送断开事件.*区域失联时，请看“冻结后”一列/],
+  ["zh", /“崩溃后”一列假定NATS会发送断开事件.*地域失联时，请看“冻结后”一列/],
 ])("the report says what the time of a crash assumes, and which column is for a lost host (%s)", async (lang, note) => {
   const text = await timing(SWEEP, "--lang", lang);
   expect(lang === "zh" ? text.replaceAll(" ", "") : text).toMatch(note);
