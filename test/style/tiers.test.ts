@@ -26,6 +26,11 @@ test("no test file has a suffix other than .sim, .live or .release, because it w
   expect(listed.filter(({ path }) => /\.(?!(sim|live|release)\.)[a-z]+\.test\.ts$/i.test(path))).toEqual([]);
 });
 
+test("no unit test simulates a scenario, because a real timer that another one has left would fail it", () => {
+  const units = listed.filter(({ project }) => project === "quick-unit").map(({ path }) => path);
+  expect(units.filter((path) => /^import .*\bsimulateScenario\b/m.test(read(path)))).toEqual([]);
+});
+
 test("each Vitest project is run by exactly one command of .ci/run or npm test", () => {
   const commands = `${JSON.parse(read("package.json")).scripts.test}\n${read(".ci/run")}`;
   const patterns = [...commands.matchAll(/--project ["']?([a-z*-]+)/g)].map(

@@ -5,6 +5,7 @@ import { warningText } from "../../../src/lab/console/scenario-text.ts";
 import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
 import type { Unchecked } from "../../../src/lab/scenario/warnings.ts";
 import { simulateScenario } from "../../../src/lab/simulator/scenario/backend.ts";
+import { runScenarioCommand } from "../../cli/commands.ts";
 
 function play(lines: string) {
   const text = lines.startsWith("cluster") ? lines : `cluster of 3; wait leader; ${lines}`;
@@ -111,3 +112,31 @@ test("an unknown node gets one warning, and the warnings are in the order of the
 test("a scenario that fails has no warnings", async () => {
   expect(await play("crash n5; expect no leader")).toMatchObject({ failure: { line: 4 }, warnings: [] });
 });
+
+test.each([
+  ["en", /^Warning: (slip\.scenario:3: crash n5: n5 is not in the cluster, .*)\n$/],
+  ["zh", /^警告：(slip\.scenario:3：语句 crash n5：集群里没有 n5，.*)\n$/],
+])(
+  "--scenario prints a warning in the language %s, lists it in the JSON, and exits with 0",
+  async (language, expected) => {
+    const outputOf = async (...options: string[]) => {
+      const output = { stdout: "", stderr: "" };
+      const code = await runScenarioCommand({
+        args: ["--scenario", "slip.scenario", "--lang", language, ...options],
+        backend: "simulator",
+        env: {},
+        stdout: { write: (text) => (output.stdout += text) },
+        stderr: { write: (text) => (output.stderr += text), isTTY: false },
+        readFile: async () => "cluster of 3\nwait leader\ncrash n5\n",
+        writeFile: async () => undefined,
+        play: simulateScenario,
+      });
+      expect(code).toBe(0);
+      return output;
+    };
+    const { stderr } = await outputOf();
+    expect(stderr).toMatch(expected);
+    const [result] = (await outputOf("--json")).stdout.split("\n");
+    expect(JSON.parse(result)).toMatchObject({ failure: null, warnings: [expected.exec(stderr)[1]] });
+  },
+);

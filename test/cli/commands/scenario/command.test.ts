@@ -2,7 +2,6 @@
 import { describe, expect, test } from "vitest";
 import type { BackendVerdict } from "../../../../src/cli/commands/scenario/command.ts";
 import type { Scenario } from "../../../../src/lab/scenario/language/syntax.ts";
-import { simulateScenario } from "../../../../src/lab/simulator/scenario/backend.ts";
 import { type ErrorCode, GraftError } from "../../../../src/lib/errors.ts";
 import { runScenarioCommand } from "../../commands.ts";
 
@@ -97,31 +96,6 @@ describe("npm run simulate -- --scenario", () => {
     expect(JSON.parse(out.at(-1))).toMatchObject({ scenarios: 2, failures: 0, html: "out.html" });
     const replays = JSON.parse(/id="replays">(.*?)<\/script>/.exec(written.get("out.html"))[1]);
     expect(replays.map(({ name }) => name)).toEqual(["seeded", "seeded-2"]);
-  });
-
-  test.each([
-    ["en", /^Warning: (slip\.scenario:3: crash n5: n5 is not in the cluster, .*)\n$/],
-    ["zh", /^警告：(slip\.scenario:3：语句 crash n5：集群里没有 n5，.*)\n$/],
-  ])("prints a warning in the language %s, lists it in the JSON, and exits with 0", async (language, expected) => {
-    const outputOf = async (...options: string[]) => {
-      const output = { stdout: "", stderr: "" };
-      const code = await runScenarioCommand({
-        args: ["--scenario", "slip.scenario", "--lang", language, ...options],
-        backend: "simulator",
-        env: {},
-        stdout: { write: (text) => (output.stdout += text) },
-        stderr: { write: (text) => (output.stderr += text), isTTY: false },
-        readFile: async () => "cluster of 3\nwait leader\ncrash n5\n",
-        writeFile: async () => undefined,
-        play: simulateScenario,
-      });
-      expect(code).toBe(0);
-      return output;
-    };
-    const { stderr } = await outputOf();
-    expect(stderr).toMatch(expected);
-    const [result] = (await outputOf("--json")).stdout.split("\n");
-    expect(JSON.parse(result)).toMatchObject({ failure: null, warnings: [expected.exec(stderr)[1]] });
   });
 
   test("--html refuses to overwrite the scenario", async () => {

@@ -1,7 +1,7 @@
 /** One transfer between a node's `BackupSource` and a client's `Download`, over an in-memory NATS server. */
 import { randomBytes } from "node:crypto";
 import { crc32 } from "node:zlib";
-import { describe, expect, test, vi } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import {
   BACKUP_READS_MAX,
   BackupSource,
@@ -74,14 +74,13 @@ function fixture(bytes = 300_000) {
     { ...names, self: { id: "n1", incarnation: "00" }, log: () => undefined },
     { backup: source.handle },
   );
-  const download = (options: Partial<DownloadOptions> = {}) =>
-    new Download({
-      channel,
-      clusterId: "new",
-      node: { id: "n1", incarnation: "00" },
-      timeoutMs: 10_000,
-      ...options,
-    });
+  function download(options: Partial<DownloadOptions> = {}): Download {
+    const from = { channel, clusterId: "new", node: { id: "n1", incarnation: "00" } };
+    const one = new Download({ ...from, timeoutMs: 10_000, ...options });
+    // An open download would go on sending while later files run in this process.
+    onTestFinished(() => one.close());
+    return one;
+  }
   return { data, node, link, channel, download };
 }
 
