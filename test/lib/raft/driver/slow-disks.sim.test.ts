@@ -203,6 +203,19 @@ describe("a leader whose disk is much slower than the others", () => {
   });
 });
 
+test("a leader that was just elected hands over to a node with a slow disk, and not to its silent predecessor", async () => {
+  const { rig, syncMs, clock, leader, leaders } = await running(5);
+  syncMs.fill(120);
+  rig.isolated.add("n1");
+  while (leader() === undefined) clock.pass(10);
+  // By now the followers have reported their disks.
+  clock.pass(300);
+  const done = leader().driver.transferLeadership(null);
+  clock.pass(1_000);
+  await expect(done).resolves.toBeUndefined();
+  expect(leaders()).toHaveLength(3);
+});
+
 describe("the node with the highest priority", () => {
   test("gives up leadership while its disk is slow, and leads again only when the disk has recovered", async () => {
     const { syncMs, load, leaders } = await running(3, { priorities: [5] });

@@ -33,16 +33,20 @@ export function successorOf(state: ServerState, leader: Leader, nowMs: number): 
   return successor?.member.id ?? null;
 }
 
+/** Just after an election nobody has responded yet, but the servers that voted for this leader start in stream mode. */
+const wasHeard = ({ answeredRound, matchIndex, mode }: Progress): boolean =>
+  answeredRound > 0 || matchIndex > 0 || mode === "stream";
+
 /**
  * Compares two voters. In order of importance, the better successor:
  * 1. has space on its disk;
- * 2. is not replaying its log;
- * 3. has a much faster disk;
- * 4. has all committed entries;
- * 5. responded more recently, since the other voter may be down;
- * 6. is in stream mode. Just after an election nobody has responded yet, but the servers that voted for this leader are
- *    up, and they start in stream mode;
- * 7. has the higher priority.
+ * 2. has shown in this term that it is up. A voter that is down reports no trouble, and would win the next two points;
+ * 3. is not replaying its log;
+ * 4. has a much faster disk;
+ * 5. has all committed entries;
+ * 6. responded more recently, since the other voter may be down;
+ * 7. is in stream mode;
+ * 8. has the higher priority.
  */
 function isBetterSuccessor(state: ServerState, one: Progress, other: Progress, nowMs: number): boolean {
   const isCaughtUp = ({ matchIndex }: Progress): number => (matchIndex >= state.commitIndex ? 1 : 0);
@@ -50,6 +54,7 @@ function isBetterSuccessor(state: ServerState, one: Progress, other: Progress, n
   const isSlower = (a: Progress, b: Progress): number => Number(isMuchSlower(reportedSyncMs(a), reportedSyncMs(b)));
   const advantage =
     Number(hasSpace(state, one, nowMs)) - Number(hasSpace(state, other, nowMs)) ||
+    Number(wasHeard(one)) - Number(wasHeard(other)) ||
     Number(canServe(one)) - Number(canServe(other)) ||
     isSlower(other, one) - isSlower(one, other) ||
     isCaughtUp(one) - isCaughtUp(other) ||
