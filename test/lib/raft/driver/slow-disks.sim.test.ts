@@ -207,7 +207,7 @@ test("a leader that was just elected hands over to a node with a slow disk, and 
   const { rig, syncMs, clock, leader, leaders } = await running(5);
   syncMs.fill(120);
   rig.isolated.add("n1");
-  while (leader() === undefined) clock.pass(10);
+  for (let ms = 0; ms < 10_000 && leader() === undefined; ms += 10) clock.pass(10);
   // By now the followers have reported their disks.
   clock.pass(300);
   const done = leader().driver.transferLeadership(null);
