@@ -34,8 +34,7 @@ import { type FolderVerdict, writeVerdict } from "../storage/verdict-file.ts";
 import type { FormationRequest } from "../wire/formation-types.ts";
 import type { KeySource } from "../wire/signature.ts";
 import { assembleDriver, type NodeParts } from "./assemble-driver.ts";
-import { AbortableFormation } from "./bootstrap/abortable-formation.ts";
-import type { FormationDeps, FormationDriver } from "./bootstrap/formation-driver.ts";
+import { type FormationDeps, FormationDriver } from "./bootstrap/formation-driver.ts";
 import { LinkFormationTransport } from "./bootstrap/formation-transport.ts";
 import { type NameReservation, reserveName } from "./bootstrap/name-reservation.ts";
 import { type SuccessionDeps, SuccessionGuard } from "./bootstrap/succession-guard.ts";
@@ -349,4 +348,24 @@ export async function openNode(
   environment: NodeEnvironment = realEnvironment,
 ): Promise<OpenNode> {
   return new OpenNode(options, environment, await openResources(options, environment));
+}
+
+/**
+ * A formation that ends early when the node can no longer take part in it, for instance because
+ * its data folder is gone.
+ */
+class AbortableFormation extends FormationDriver {
+  readonly #signal: AbortSignal;
+
+  constructor(deps: FormationDeps, signal: AbortSignal) {
+    super(deps);
+    this.#signal = signal;
+    signal.addEventListener("abort", () => this.close());
+  }
+
+  /** Rejects with the signal's reason once the signal is aborted. */
+  override async run(): Promise<Formation> {
+    this.#signal.throwIfAborted();
+    return super.run().finally(() => this.#signal.throwIfAborted());
+  }
 }

@@ -12,6 +12,7 @@ import { realClock } from "../platform/real-clock.ts";
 import { explainTimeout } from "../platform/timeouts.ts";
 import { withResolvers } from "../platform/with-resolvers.ts";
 import { type Configuration, type NodeId, sameMember } from "../raft/core/types.ts";
+import type { Clock, Timer } from "../raft/ports/clock.ts";
 import type { Logger } from "../raft/ports/log.ts";
 import type { Formation } from "../raft/ports/storage.ts";
 import type { FormationWait } from "../wire/formation-types.ts";
@@ -23,7 +24,6 @@ import { type NodeEngine, RaftNode } from "./raft-node.ts";
 import { describeWait, type StartingNode, untilReplayed, untilVoter } from "./readiness.ts";
 import type { EngineHooks } from "./same-thread.ts";
 import { toStderr } from "./stderr-log.ts";
-import { WaitWarnings } from "./wait-warnings.ts";
 import { NodeHandle } from "./worker/node-handle.ts";
 import { errorFrom, NodeWorker } from "./worker/node-worker.ts";
 import type { NodeEvent, NodeSettings } from "./worker/protocol.ts";
@@ -193,4 +193,56 @@ function logOf({ options, checked }: StartRequest): Logger {
   const onLog = options.onLog ?? toStderr;
   const base = { cluster: options.cluster.name, node: checked.id };
   return jsonLog(base, checked.logLevel, (line) => callIsolated(() => onLog(line)));
+}
+
+const TICK_MS = 1_000;
+const WARN_AFTER_MS = 10_000;
+
+/**
+ * Logs what a start is waiting for, on behalf of a program that has no `onWait`.
+ *
+ * The time is counted for each kind of wait. A kind that passes quickly therefore causes no warning, and kinds that
+ * alternate still add up. A replay or a catch-up begins a new count whenever it advances.
+ */
+export class WaitWarnings {
+  readonly #log: Logger;
+  readonly #clock: Clock;
+  readonly #waitedMs = new Map<FormationWait["type"], number>();
+  readonly #warned = new Set<FormationWait["type"]>();
+  #timer: Timer | undefined;
+  #current: FormationWait | null = null;
+
+  constructor(log: Logger, clock: Clock) {
+    this.#log = log;
+    this.#clock = clock;
+    this.#setTimer();
+  }
+
+  onWait(on: FormationWait): void {
+    this.#current = on;
+  }
+
+  /** Notes that the current wait has made progress. */
+  onProgress(): void {
+    if (this.#current !== null) this.#waitedMs.delete(this.#current.type);
+  }
+
+  stop(): void {
+    this.#timer?.cancel();
+  }
+
+  #setTimer(): void {
+    this.#timer = this.#clock.at(this.#clock.nowMs() + TICK_MS, () => {
+      this.#setTimer();
+      if (this.#current !== null) this.#countTick(this.#current);
+    });
+  }
+
+  #countTick(on: FormationWait): void {
+    const waitedMs = (this.#waitedMs.get(on.type) ?? 0) + TICK_MS;
+    this.#waitedMs.set(on.type, waitedMs);
+    if (waitedMs < WARN_AFTER_MS || this.#warned.has(on.type)) return;
+    this.#warned.add(on.type);
+    this.#log.warn({ waitingFor: on }, `the node is still waiting to start: ${describeWait(on)}`);
+  }
 }

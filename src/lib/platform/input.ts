@@ -4,15 +4,18 @@
  * Invariant: every pass over an input yields the same bytes or fails, so a caller may check in one pass
  * what it uses in the next.
  */
+
+import { randomBytes } from "node:crypto";
 import { constants, openSync, type Stats } from "node:fs";
-import { type FileHandle, open, stat } from "node:fs/promises";
+import { type FileHandle, open, stat, unlink } from "node:fs/promises";
 import { Socket } from "node:net";
+import { join } from "node:path";
 import { addAbortSignal, pipeline, type Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
 import { codeOf, reasonOf } from "../errors.ts";
 import { ChunkReader } from "./chunk-reader.ts";
 import type { NamedStream } from "./named-stream.ts";
-import { fileChunks, Spool } from "./spool.ts";
+import { PRIVATE_FILE } from "./permissions.ts";
 
 export type InputSource = string | NamedStream<Readable>;
 
@@ -141,4 +144,53 @@ function pipeBytes(stream: Readable, { spoolFolder, signal }: InputOptions): Byt
       await spool?.close();
     },
   };
+}
+
+export const SPOOL_MEMORY_BYTES = 16 * 2 ** 20;
+const READ_BYTES = 64 * 1024;
+
+/** Yields a file's bytes from its start, whatever the position of its descriptor. */
+async function* fileChunks(handle: FileHandle): AsyncGenerator<Buffer> {
+  for (let position = 0; ; ) {
+    const { buffer, bytesRead } = await handle.read(Buffer.allocUnsafe(READ_BYTES), 0, READ_BYTES, position);
+    if (bytesRead === 0) return;
+    position += bytesRead;
+    yield buffer.subarray(0, bytesRead);
+  }
+}
+
+/**
+ * Keeps a copy of a pipe's bytes, so that they can be read again. The first bytes stay in memory, so a small input
+ * needs no writable folder. The rest goes to a file that is unlinked as soon as it is open, and so disappears
+ * however the process ends.
+ */
+class Spool {
+  readonly folder: string;
+  readonly #memory: Buffer[] = [];
+  #bytes = 0;
+  #file: FileHandle | null = null;
+
+  constructor(folder: string) {
+    this.folder = folder;
+  }
+
+  async append(chunk: Buffer): Promise<void> {
+    this.#bytes += chunk.length;
+    if (this.#bytes <= SPOOL_MEMORY_BYTES) return void this.#memory.push(chunk);
+    if (this.#file === null) {
+      const path = join(this.folder, `graft-${randomBytes(8).toString("hex")}.spool`);
+      this.#file = await open(path, "ax+", PRIVATE_FILE);
+      await unlink(path);
+    }
+    await this.#file.appendFile(chunk);
+  }
+
+  async *chunks(): AsyncGenerator<Buffer> {
+    yield* this.#memory;
+    if (this.#file !== null) yield* fileChunks(this.#file);
+  }
+
+  async close(): Promise<void> {
+    await this.#file?.close();
+  }
 }

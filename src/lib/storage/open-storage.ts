@@ -13,6 +13,7 @@ import type { LogPosition } from "../raft/core/types.ts";
 import type { Identity } from "../raft/ports/storage.ts";
 import { BatchBuffer } from "./batch-buffer.ts";
 import type { File, FileLock, FileSystem } from "./file-system.ts";
+import { FORMATION_FILE } from "./formation-file.ts";
 import { NO_ENTRIES } from "./log-shape.ts";
 import { type LogState, NO_RECORDS } from "./record.ts";
 import { type FoundLog, recover } from "./recovery.ts";
@@ -33,7 +34,6 @@ import {
 import { openSnapshots, SNAPSHOT_NAME, type SnapshotFiles, UNFINISHED_SNAPSHOT_NAME } from "./snapshots.ts";
 import { SpareSegments } from "./spare-segments.ts";
 import { folderOfAnother, folderUnreadable, logDamaged, otherVersion } from "./storage-errors.ts";
-import { isUnusedFolder, removeUnusedLog } from "./unused-folder.ts";
 import { readVerdict, VERDICT_FILE, verdictError } from "./verdict-file.ts";
 import { type LogSegment, Wal } from "./wal.ts";
 
@@ -276,3 +276,31 @@ function checkSegmentBytes(option: string, value: number): void {
 
 const isOwn = ({ clusterName, nodeId }: StorageOptions, identity: Identity): boolean =>
   identity.clusterName === clusterName && identity.nodeId === nodeId;
+
+/**
+ * A data folder gets its node id and cluster name at the first start, before the node has met any other. If the id or
+ * the name was a mistake, the operator corrects it and starts again on the same folder. That is safe only while the
+ * node has promised nothing.
+ *
+ * Reports whether the folder holds nothing but its identity. `names` lists its files.
+ *
+ * A formation file counts as use whatever it says: a node that accepted a proposal of this node waits until this very
+ * identity tells it what became of the proposal.
+ */
+function isUnusedFolder({ state, base, entries, segments }: FoundLog, names: readonly string[]): boolean {
+  const hasHistory = state.formation !== null || state.hardState.term > 0 || base.index > 0 || entries.length > 0;
+  return !hasHistory && segments.length === 1 && !names.includes(FORMATION_FILE) && !names.includes(SNAPSHOT_NAME);
+}
+
+/**
+ * Removes the log of an unused folder. Its files must be closed. The spare segments go first, because after a crash a
+ * spare segment without a log would look like a damaged log.
+ */
+async function removeUnusedLog(fileSystem: FileSystem, folder: string, log: FoundLog): Promise<void> {
+  const inUse = log.segments.map(({ name }) => name);
+  const spares = (await fileSystem.list(folder)).filter((name) => isSegmentName(name) && !inUse.includes(name));
+  for (const names of [spares, inUse]) {
+    for (const name of names) await fileSystem.remove(join(folder, name));
+    await fileSystem.syncFolder(folder);
+  }
+}

@@ -24,6 +24,8 @@
  * The version is the feature level of the configuration plus one, so a node refuses a snapshot that it could not
  * understand.
  */
+
+import { createCipheriv, createHash } from "node:crypto";
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import { codeOf } from "../errors.ts";
@@ -39,7 +41,6 @@ import type { PinnedSnapshot, SnapshotSink, SnapshotStore } from "../raft/ports/
 import { BLOCK_BYTES, BlockChecksums } from "./block-checksums.ts";
 import { readConfiguration, writeConfiguration } from "./entry-record.ts";
 import type { File, FileSystem } from "./file-system.ts";
-import { incompressibleChunks } from "./incompressible.ts";
 import { readPosition, writePosition } from "./record.ts";
 import { logDamaged, needingSpace, onDisk, otherVersion } from "./storage-errors.ts";
 
@@ -404,4 +405,21 @@ async function checksumsOf(file: File, bytes: number): Promise<BlockChecksums> {
   for (let position = 0; position < bytes; position += READ_BYTES)
     checksums.add(await readInto(buffer.subarray(0, bytes - position), file, position));
   return checksums;
+}
+
+const CHUNK_BYTES = 64 * 1024;
+
+/**
+ * Makes bytes that take their full size on every volume. Zeros take almost no space on a volume that compresses, and a
+ * repeated block takes none on a volume that deduplicates.
+ *
+ * The bytes are the key stream of a cipher. They depend only on a seed, so a simulation can be replayed.
+ *
+ * Yields `totalBytes` bytes, and computes each chunk only when it is requested.
+ */
+function* incompressibleChunks(seed: string, totalBytes: number): Generator<Uint8Array> {
+  const key = createHash("sha256").update(seed).digest();
+  const cipher = createCipheriv("aes-256-ctr", key, Buffer.alloc(16));
+  const zeros = Buffer.alloc(CHUNK_BYTES);
+  for (let left = totalBytes; left > 0; left -= CHUNK_BYTES) yield cipher.update(zeros.subarray(0, left));
 }

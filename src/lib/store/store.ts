@@ -19,9 +19,13 @@ import {
 } from "../raft/ports/store.ts";
 import {
   ChangeKind,
+  type CountKeys,
   type Decoded,
+  type DeletePrefix,
   type ExtendedCommand,
   extendedCommands,
+  type Increment,
+  type ListKeys,
   leaderCommands,
   loggedCommands,
   type StoreCommand,
@@ -33,18 +37,17 @@ import {
 } from "../wire/store-codec.ts";
 import { Backlog } from "./backlog.ts";
 import { acquireLocks, applyAcquire, listLocks, release } from "./claims.ts";
-import { increment } from "./counters.ts";
 import type { EmitStoreEvent, StoreEvent } from "./events.ts";
-import { textOf } from "./keys/bytes.ts";
-import { encodeResult, isFullResult } from "./keys/format.ts";
-import { LIMIT_RANGES, limitList, type NamedLimit } from "./limits.ts";
+import { type ByteString, textOf } from "./keys/bytes.ts";
+import { encodeResult, isFullResult, PAGE_KEYS_MAX } from "./keys/format.ts";
+import { storedBytes } from "./keys/state-machine.ts";
+import { KEY_TTL_MS_MAX, LIMIT_RANGES, limitList, type NamedLimit } from "./limits.ts";
 import { type Namespace, Namespaces } from "./namespaces.ts";
 import { changeLimits, checkLimitChanges, executeOperatorCommand } from "./operator-commands.ts";
-import { countKeys, deletePrefix, listKeys } from "./prefixes.ts";
-import { checkedNameBytes, invalid, resultOrRefusal } from "./refusal.ts";
+import { checkedNameBytes, checkRange, invalid, notACounter, resultOrRefusal } from "./refusal.ts";
 import { decodeStoreSnapshot, encodeStoreSnapshot } from "./snapshot.ts";
-import type { StoreState } from "./state.ts";
-import { transact } from "./transactions.ts";
+import type { KeyWrite, StoreState } from "./state.ts";
+import { checkFence, transact } from "./transactions.ts";
 
 const NOTHING = new Uint8Array();
 
@@ -269,4 +272,77 @@ function answer(state: StoreState, query: Decoded<StoreQuery> | null, unloggedMs
   return {
     entry: { key: textOf(key), revision: stored.revision, value: stored.value, ...state.lifetimeOf(key, unloggedMs) },
   };
+}
+
+const COUNTER = /^(0|-?[1-9]\d{0,15})$/;
+
+/** Only this many bytes of a value are read, which bounds the work on a large value. Every valid counter is shorter. */
+const READ_BYTES_MAX = 32;
+
+/**
+ * Executes `Increment`. A counter is an ordinary key whose value is a whole number in decimal digits, so `get` and
+ * `put` work on it too.
+ */
+function increment(state: StoreState, command: Decoded<Increment>, revision: number, rule?: LifetimeRule): StoreResult {
+  const { by, ttlMs, fence } = command;
+  if (fence !== null) checkFence(state, fence);
+  const key = checkedNameBytes("key", command.key);
+  checkRange("by", by, Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER);
+  checkRange("ttlMs", ttlMs, 0, KEY_TTL_MS_MAX);
+  const stored = state.keys.get(key);
+  const text = stored === null ? "0" : Buffer.from(stored.value.subarray(0, READ_BYTES_MAX)).toString();
+  if (!COUNTER.test(text) || !Number.isSafeInteger(Number(text))) throw notACounter(command.key, text);
+  const sum = Number(text) + by;
+  if (!Number.isSafeInteger(sum)) throw notACounter(command.key, String(BigInt(text) + BigInt(by)));
+  const value = Buffer.from(String(sum));
+  state.checkGrowth(storedBytes(key, value) - storedBytes(key, stored?.value));
+  const lacksTtl = rule === LifetimeRule.SET_MISSING_TTL && !state.keyExpiries.has(key) && !state.leases.hasKey(key);
+  if (stored === null || lacksTtl) state.write([{ key, value, ttlMs, lease: null }], revision);
+  else state.replaceValue(key, value, revision);
+  return { counter: { value: sum, revision } };
+}
+
+/**
+ * The most keys, and the most bytes of keys, that one step of a deletion examines. The changes of a step then fit into
+ * one result of a watch. All nodes must delete the same keys, so changing either number needs a new feature level.
+ */
+const STEP_KEYS_MAX = 1000;
+const STEP_BYTES_MAX = 128 * 1024;
+
+/** Lists at most one page, so that one call does a bounded amount of work. */
+function listKeys(state: StoreState, query: Decoded<ListKeys>, unloggedMs: number): StoreResult {
+  checkRange("limit", query.limit, 0, PAGE_KEYS_MAX);
+  const { items, more } = state.keys.list({
+    prefix: checkedNameBytes("prefix", query.prefix, 0),
+    after: checkedNameBytes("after", query.after, 0),
+    limit: query.limit || PAGE_KEYS_MAX,
+    withValues: !query.keysOnly,
+  });
+  const entries = items.map((item) => ({ ...item, key: textOf(item.key), ...state.lifetimeOf(item.key, unloggedMs) }));
+  return { keys: { entries, more } };
+}
+
+const countKeys = ({ keys }: StoreState, { prefix }: Decoded<CountKeys>): StoreResult => ({
+  keyCount: keys.count(checkedNameBytes("prefix", prefix, 0)),
+});
+
+function deletePrefix(state: StoreState, command: Decoded<DeletePrefix>, revision: number): StoreResult {
+  if (command.fence !== null) checkFence(state, command.fence);
+  const prefix = checkedNameBytes("prefix", command.prefix);
+  const after = checkedNameBytes("after", command.after, 0);
+  checkRange("beforeRevision", command.beforeRevision, 0, revision);
+  const beforeRevision = command.beforeRevision || revision;
+  const page = state.keys.list({ prefix, after, limit: STEP_KEYS_MAX, withValues: false });
+  const writes: KeyWrite[] = [];
+  let last: ByteString = "";
+  let bytes = 0;
+  for (const { key, revision: written } of page.items) {
+    bytes += key.length;
+    if (bytes > STEP_BYTES_MAX) break;
+    last = key;
+    if (written < beforeRevision) writes.push({ key, value: null, ttlMs: 0, lease: null });
+  }
+  state.write(writes, revision);
+  const more = page.more || bytes > STEP_BYTES_MAX;
+  return { deletion: { count: writes.length, more, after: more ? textOf(last) : "", beforeRevision } };
 }

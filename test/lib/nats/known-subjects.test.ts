@@ -3,8 +3,8 @@
  * bounded.
  */
 import { expect, test } from "vitest";
-import { KnownSubjects } from "../../../src/lib/nats/known-subjects.ts";
 import { fromAll, fromTo, parseSubject } from "../../../src/lib/nats/subjects.ts";
+import { KnownSubjects } from "../../../src/lib/node/transport/endpoint.ts";
 
 test("a cached subject equals a freshly built or parsed one, for each receiver and for broadcasts", () => {
   const known = new KnownSubjects("c", "n1");

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { beforeAll, describe, expect, test, vi } from "vitest";
 import { openClusterKeys } from "../../../src/lib/node/transport/cluster-keys.ts";
 import { cgroupLimitBytes } from "../../../src/lib/platform/cgroup-limit.ts";
-import { ProcessMemory } from "../../../src/lib/platform/process-memory.ts";
+import { ProcessMemory } from "../../../src/lib/platform/memory-meter.ts";
 import { realClock } from "../../../src/lib/platform/real-clock.ts";
 import { missingTools, skipNoteFor } from "../../support/tools.ts";
 import { scratchFolder } from "../storage/scratch.ts";

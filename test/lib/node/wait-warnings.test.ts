@@ -1,6 +1,6 @@
 /** The warnings of a start that has no `onWait`. */
 import { expect, test } from "vitest";
-import { WaitWarnings } from "../../../src/lib/node/wait-warnings.ts";
+import { WaitWarnings } from "../../../src/lib/node/start-raft-node.ts";
 import { VirtualClock } from "../../support/virtual-clock.ts";
 
 const ALONE = { type: "members", known: ["n1"], size: 3 } as const;

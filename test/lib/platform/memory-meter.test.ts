@@ -2,8 +2,7 @@
 import { getHeapSpaceStatistics } from "node:v8";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { cgroupLimitBytes } from "../../../src/lib/platform/cgroup-limit.ts";
-import { oldSpaceLimit, openMemoryMeter } from "../../../src/lib/platform/memory-meter.ts";
-import { ProcessMemory } from "../../../src/lib/platform/process-memory.ts";
+import { oldSpaceLimit, openMemoryMeter, ProcessMemory } from "../../../src/lib/platform/memory-meter.ts";
 
 const MIB = 2 ** 20;
 

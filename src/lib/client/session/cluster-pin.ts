@@ -1,6 +1,10 @@
-/** Holds a client's choice of a cluster (`cluster-choice.ts`), and makes the roll calls that the choice asks for. */
+/**
+ * Runs the rules of `cluster-choice.ts` for one client. It adds the pinned id to what is sent, turns what is received
+ * into events, and makes the roll calls that the rules ask for.
+ */
 import type { GraftError } from "../../errors.ts";
-import type { Responder } from "../../wire/cluster-ids.ts";
+import { encodeExpectedCluster, type Responder, responderIn } from "../../wire/cluster-ids.ts";
+import { announcerIn, clusterIdIn, listenerIn } from "../../wire/listener-events.ts";
 import {
   type ChoiceEvent,
   type ClusterChoice,
@@ -27,6 +31,8 @@ export interface ClusterPinOptions {
 export class ClusterPin {
   readonly #options: ClusterPinOptions;
   readonly #choice: ClusterChoice;
+  /** The id is encoded once, and not for each message. */
+  #field: { readonly id: string | null; readonly bytes: Uint8Array } | null = null;
 
   constructor(options: ClusterPinOptions) {
     this.#options = options;
@@ -43,8 +49,35 @@ export class ClusterPin {
     return this.#choice.sharedRepliesLeft > 0;
   }
 
-  isForeign(clusterId: string): boolean {
-    return isForeignCluster(this.#choice, clusterId);
+  /** Returns an encoded ClientRequest that names the pinned cluster, or asks for the id. */
+  addressed(message: Uint8Array): Uint8Array {
+    const { id } = this;
+    if (this.#field === null || this.#field.id !== id) this.#field = { id, bytes: encodeExpectedCluster(id) };
+    return Buffer.concat([message, this.#field.bytes]);
+  }
+
+  /** Pins the cluster that has answered the client's question who listens, unless that cluster has a rival. */
+  discovered(announcement: Uint8Array): void {
+    const leader = announcerIn(announcement);
+    if (leader?.rivalId === null) this.servedBy(leader.clusterId);
+  }
+
+  /**
+   * Returns whether `bytes` are an announcement of the client's cluster, or its answer to a roll call. Before the pin
+   * is set, the announcement of any cluster counts. `listener` is the node that requests go to.
+   */
+  isFromOwnCluster(bytes: Uint8Array, listener: string | null): boolean {
+    const node = listenerIn(bytes);
+    if (node === null) return this.#isOwnNodePresent(bytes);
+    const leader = announcerIn(bytes);
+    if (leader === null) return false;
+    this.step({ type: "announced", leader, sharesSubject: node === listener });
+    return !isForeignCluster(this.#choice, leader.clusterId);
+  }
+
+  /** Returns what to do about an encoded ClientResponse to a message that was sent again `resends` times. */
+  replied(response: Uint8Array, resends: number): ReplyEffect | null {
+    return this.step({ type: "replied", origin: responderIn(response), resends });
   }
 
   /** Notes that a cluster has served the client, which pins it if it is the first. */
@@ -69,5 +102,12 @@ export class ClusterPin {
       else aboutReply = effect;
     }
     return aboutReply;
+  }
+
+  #isOwnNodePresent(bytes: Uint8Array): boolean {
+    const clusterId = clusterIdIn(bytes, "present");
+    if (clusterId === null) return false;
+    this.step({ type: "present", clusterId });
+    return clusterId === this.id;
   }
 }

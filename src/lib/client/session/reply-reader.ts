@@ -1,7 +1,7 @@
 /** Reads what arrives in a requester's inbox, and settles or resends the requests that it concerns. */
 import type { LinkFrame } from "../../nats/link.ts";
 import { answersFrom } from "../../wire/client-batches.ts";
-import type { ClusterFilter } from "./cluster-filter.ts";
+import type { ClusterPin } from "./cluster-pin.ts";
 import type { ReplyRoute } from "./reply-route.ts";
 import type { RequestRouter } from "./request-router.ts";
 import type { SentMessage, SentMessages } from "./sent-messages.ts";
@@ -12,23 +12,23 @@ type Answer = Extract<RequestOutcome, { kind: "reply" }>;
 export interface ReplyReaderDeps {
   readonly sent: SentMessages;
   readonly router: RequestRouter;
-  readonly filter: ClusterFilter;
+  readonly pin: ClusterPin;
   readonly route: ReplyRoute;
   /** Recognises a valid answer. Other replies are ignored, and the request keeps waiting. */
   readonly isAnswer: (bytes: Uint8Array) => boolean;
 }
 
 export function readReply(deps: ReplyReaderDeps, { subject, bytes, isNoResponders }: LinkFrame): void {
-  const { sent, router, filter, route, isAnswer } = deps;
+  const { sent, router, pin, route, isAnswer } = deps;
   const message = sent.repliedToOn(subject);
   if (message === undefined) {
-    if (filter.isFromOwnCluster(bytes, router.listener)) route.receivedLate(bytes);
+    if (pin.isFromOwnCluster(bytes, router.listener)) route.receivedLate(bytes);
     return;
   }
   if (isNoResponders && message.to !== null) return router.resendUndelivered(message);
   if (isNoResponders) return sent.settle(message, { kind: "noResponders" });
   if (router.isDiscovery(message)) {
-    if (filter.isFromOwnCluster(bytes, router.listener)) sent.settle(message, { kind: "reply", bytes });
+    if (pin.isFromOwnCluster(bytes, router.listener)) sent.settle(message, { kind: "reply", bytes });
     return;
   }
   const answers = message.all.length === 1 ? null : answersFrom(bytes);
@@ -39,12 +39,8 @@ export function readReply(deps: ReplyReaderDeps, { subject, bytes, isNoResponder
 }
 
 /** Returns true if the client's own cluster has sent the reply. Otherwise it resends the message, or fails it. */
-function admitReply(
-  { sent, router, filter, route }: ReplyReaderDeps,
-  message: SentMessage,
-  bytes: Uint8Array,
-): boolean {
-  const effect = filter.replied(bytes, message.resends);
+function admitReply({ sent, router, pin, route }: ReplyReaderDeps, message: SentMessage, bytes: Uint8Array): boolean {
+  const effect = pin.replied(bytes, message.resends);
   if (effect?.type === "resend") {
     router.resendRefused(message);
     return false;

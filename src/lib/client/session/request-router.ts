@@ -9,7 +9,7 @@
 import type { NatsLink } from "../../nats/link.ts";
 import { freeIfLarge } from "../../platform/large-buffers.ts";
 import { encodeBatch } from "../../wire/client-batches.ts";
-import type { ClusterFilter } from "./cluster-filter.ts";
+import type { ClusterPin } from "./cluster-pin.ts";
 import {
   type PendingRequest,
   type PendingRequests,
@@ -39,7 +39,7 @@ export interface RequestRouterDeps {
   readonly discoverySubject: string;
   readonly pending: PendingRequests;
   readonly sent: SentMessages;
-  readonly filter: ClusterFilter;
+  readonly pin: ClusterPin;
   readonly route: ReplyRoute;
   /** Receives the answer to a discovery before the held requests are sent, and returns the node that it names. */
   readonly readAnswer: (bytes: Uint8Array) => string | null;
@@ -176,11 +176,11 @@ export class RequestRouter {
   }
 
   #sendToListener(subject: string, all: readonly PendingRequest[], resends = 0): void {
-    const { link, sent, filter } = this.#deps;
+    const { link, sent, pin } = this.#deps;
     const [first] = all;
     if (first === undefined) return;
     const message = all.length === 1 ? first.bytes : encodeBatch(all.map((request) => request.bytes));
-    const bytes = filter.addressed(message);
+    const bytes = pin.addressed(message);
     sent.publish({ subject, to: this.#listener, resends }, all, bytes);
     if (bytes !== message && link.isDrained === true) freeIfLarge(bytes);
   }

@@ -12,7 +12,7 @@
 import type { GraftError } from "../../errors.ts";
 import { tooLarge } from "../../limit-errors.ts";
 import { natsRefused, refusedInNamespace } from "../../nats/errors.ts";
-import type { LinkFrame, LinkSubscription, NatsLink } from "../../nats/link.ts";
+import { type LinkFrame, type LinkSubscription, type NatsLink, RETRY_WAIT_MS } from "../../nats/link.ts";
 import { eventSender, reads, subscriptionToEvents, whoListens } from "../../nats/subjects.ts";
 import { realClock } from "../../platform/real-clock.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
@@ -20,12 +20,10 @@ import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { CLUSTER_FIELD_BYTES_MAX } from "../../wire/cluster-ids.ts";
 import { LEADER_PING, listenerIn, numberIn } from "../../wire/listener-events.ts";
 import { copyOf } from "../../wire/protobuf.ts";
-import { ClusterFilter } from "./cluster-filter.ts";
 import { ClusterPin, type ClusterPinOptions } from "./cluster-pin.ts";
 import type { ClusterTiming } from "./cluster-timing.ts";
 import { namespaceImported, newInboxIn } from "./namespace.ts";
 import { PendingRequests, type Settle } from "./pending-requests.ts";
-import { PermissionRefusals } from "./permission-refusals.ts";
 import { type ReplyReaderDeps, readReply } from "./reply-reader.ts";
 import { ReplyRoute } from "./reply-route.ts";
 import { RequestRouter } from "./request-router.ts";
@@ -72,7 +70,7 @@ export class Requester {
   readonly #inboxPattern: string;
   readonly #timing: ClusterTiming | undefined;
   readonly #route: ReplyRoute;
-  readonly #filter: ClusterFilter;
+  readonly #pin: ClusterPin;
   readonly #pending: PendingRequests;
   readonly #batches: TurnBatches;
   readonly #router: RequestRouter;
@@ -105,7 +103,7 @@ export class Requester {
     this.#timing = timing;
     this.#route = route;
     this.#refusals = new PermissionRefusals(clock);
-    this.#filter = new ClusterFilter(this.#newPin(clusterName, pin, clock));
+    this.#pin = this.#newPin(clusterName, pin, clock);
     this.#pending = new PendingRequests(link, clock, (untilMs) => this.#expire(untilMs));
     this.#sent = new SentMessages(link, inbox, this.#pending);
     this.#router = new RequestRouter({
@@ -113,7 +111,7 @@ export class Requester {
       discoverySubject: whoListens(clusterName, namespace),
       pending: this.#pending,
       sent: this.#sent,
-      filter: this.#filter,
+      pin: this.#pin,
       route,
       readAnswer: (bytes) => this.#readDiscoveryAnswer(bytes),
     });
@@ -124,7 +122,7 @@ export class Requester {
       orderedBytesMax: () => this.orderedBytesMax,
       send: (subject, all) => this.#router.send(subject, all),
     });
-    this.#reader = { sent: this.#sent, router: this.#router, filter: this.#filter, route, isAnswer };
+    this.#reader = { sent: this.#sent, router: this.#router, pin: this.#pin, route, isAnswer };
     this.#answers = this.#listen();
     // If the server forbids this subscription, requests rely on their timeouts to notice a new leader.
     this.#events = link.subscribe(
@@ -138,7 +136,7 @@ export class Requester {
 
   /** Implements `ClientTransport.orderedBytesMax`. */
   get orderedBytesMax(): number | undefined {
-    if (!this.#filter.isSubjectShared) return undefined;
+    if (!this.#pin.isSubjectShared) return undefined;
     return this.#route.carriesMany ? Math.min(ORDERED_BYTES_MAX, this.#bytesMax) : 0;
   }
 
@@ -169,7 +167,7 @@ export class Requester {
     if (!this.#link.isUp) return settle(this.#sent.notSent);
     if (!this.#refusals.isEmpty) this.#checkRefusals(subject);
     if (bytes.length > this.#bytesMax) throw tooLarge({ what: "request" }, bytes.length, this.#bytesMax);
-    const isAlone = this.#pending.count === 0 && !this.#filter.isSubjectShared;
+    const isAlone = this.#pending.count === 0 && !this.#pin.isSubjectShared;
     const request = this.#pending.add(bytes, timeoutMs, settle, options);
     if (isAlone || options?.isUrgent) this.#router.send(subject, [request]);
     else this.#batches.add(subject, request);
@@ -271,7 +269,7 @@ export class Requester {
    * the previous listener, was lost, or is about to be answered.
    */
   #onEvent({ subject, bytes }: LinkFrame): void {
-    if (!this.#filter.isFromOwnCluster(bytes, this.#router.listener) || this.#readAnnouncement(bytes) === null) return;
+    if (!this.#pin.isFromOwnCluster(bytes, this.#router.listener) || this.#readAnnouncement(bytes) === null) return;
     this.#leaderAnnouncements += 1;
     this.#router.announced(eventSender(subject));
     for (const message of this.#sent.all()) this.#sent.settle(message, { kind: "leaderChanged" });
@@ -279,7 +277,7 @@ export class Requester {
   }
 
   #readDiscoveryAnswer(bytes: Uint8Array): string | null {
-    this.#filter.discovered(bytes);
+    this.#pin.discovered(bytes);
     const isImported = this.#route.discovered(bytes);
     if (isImported && this.#namespace !== DEFAULT_NAMESPACE) {
       this.#endedBy = namespaceImported(this.#namespace);
@@ -335,3 +333,35 @@ export class Requester {
 
 const withCopiedBytes = (outcome: RequestOutcome): RequestOutcome =>
   outcome.kind === "reply" ? { kind: "reply", bytes: copyOf(outcome.bytes) } : outcome;
+
+/**
+ * Remembers the subjects that the NATS server has refused, so that requests fail at once instead of timing
+ * out. A subject is tried again every few seconds, because NATS does not announce that an operator has
+ * corrected the permissions.
+ */
+class PermissionRefusals {
+  readonly #clock: Clock;
+  readonly #bySubject = new Map<string, { readonly error: GraftError; readonly untilMs: number }>();
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  get isEmpty(): boolean {
+    return this.#bySubject.size === 0;
+  }
+
+  add(subject: string, error: GraftError): void {
+    this.#bySubject.set(subject, { error, untilMs: this.#clock.nowMs() + RETRY_WAIT_MS });
+  }
+
+  /**
+   * Returns true if the subject was refused and is now due for another try.
+   * @throws GraftError NATS_REFUSED if it is not due yet
+   */
+  check(subject: string): boolean {
+    const refusal = this.#bySubject.get(subject);
+    if (refusal !== undefined && this.#clock.nowMs() < refusal.untilMs) throw refusal.error;
+    return this.#bySubject.delete(subject);
+  }
+}

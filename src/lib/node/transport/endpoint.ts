@@ -10,10 +10,10 @@
  * another member that uses the same id, and the cluster's configuration decides which of the two counts.
  */
 
-import { KnownSubjects } from "../../nats/known-subjects.ts";
 import { type OnceLog, onceLog, type TransportLog } from "../../nats/log.ts";
-import type { Addresses } from "../../nats/subjects.ts";
+import { type Addresses, fromAll, fromTo, parseSubject } from "../../nats/subjects.ts";
 import type { Message } from "../../raft/core/message.ts";
+import type { NodeId } from "../../raft/core/types.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { TransportCounters, TransportHandlers, TransportIdentity } from "../../raft/ports/transport.ts";
 import { unverifiedHeartbeatCluster } from "../../wire/codec.ts";
@@ -211,4 +211,45 @@ export class Endpoint {
   #dropped(): void {
     this.#counters.droppedDisconnected += 1;
   }
+}
+
+/** This is far more than the number of members in a cluster. */
+const KNOWN_MAX = 256;
+
+/**
+ * Caches the subjects that a node builds and parses for every frame. The caches are bounded, so a sender that invents
+ * subjects cannot exhaust memory.
+ */
+export class KnownSubjects {
+  readonly #cluster: string;
+  readonly #self: NodeId;
+  readonly #toAll: string;
+  readonly #toOne = new Map<NodeId, string>();
+  readonly #addresses = new Map<string, Addresses | null>();
+
+  constructor(cluster: string, self: NodeId) {
+    this.#cluster = cluster;
+    this.#self = self;
+    this.#toAll = fromAll(cluster, self);
+  }
+
+  /** Returns the subject on which this node sends to `id`, or its broadcast subject if `id` is null. */
+  to(id: NodeId | null): string {
+    if (id === null) return this.#toAll;
+    return remembered(this.#toOne, id, () => fromTo(this.#cluster, this.#self, id));
+  }
+
+  /** Returns null if `subject` is not the subject of a frame. */
+  addressesOf(subject: string): Addresses | null {
+    return remembered(this.#addresses, subject, () => parseSubject(subject));
+  }
+}
+
+function remembered<T>(known: Map<string, T>, key: string, make: () => T): T {
+  const before = known.get(key);
+  if (before !== undefined) return before;
+  if (known.size >= KNOWN_MAX) known.clear();
+  const made = make();
+  known.set(key, made);
+  return made;
 }

@@ -5,7 +5,8 @@
  * never hangs.
  */
 
-import { GraftError } from "../../errors.ts";
+import { readdirSync } from "node:fs";
+import { codeOf, GraftError } from "../../errors.ts";
 import { shownValue } from "../../given-value.ts";
 import type { NodeSample } from "../../operations/probes/sample.ts";
 import { within } from "../../platform/deadline.ts";
@@ -21,7 +22,6 @@ import type { Formation } from "../../raft/ports/storage.ts";
 import type { FormationRequest } from "../../wire/formation-types.ts";
 import { checkedChange, checkedRequest, checkFile, checkTarget, checkTransferable } from "../arguments.ts";
 import type { LeadOptions, LeaseGuard, RunOptions, Work } from "../lease-guard.ts";
-import { requireLog } from "../require-log.ts";
 import type { NodeWorker, NodeWorkerOptions, WorkerExit } from "./node-worker.ts";
 import type { NodeEvent, OpenedNode, PlainError } from "./protocol.ts";
 
@@ -423,3 +423,21 @@ export const unknownNode = (node: string, known: readonly string[]): GraftError 
     node: String(shownValue("id", node)),
     known: known.join(", "),
   });
+
+const SEGMENT_NAME = /^segment-\d+\.log$/;
+
+/**
+ * Checks that a node which has run before still has its log. Opening a missing or empty folder would make a new log in
+ * it, for instance on a bare mount point, and the node could not start on that.
+ * @throws GraftError DATA_FOLDER_LOST
+ */
+function requireLog(folder: string): void {
+  try {
+    if (readdirSync(folder).some((name) => SEGMENT_NAME.test(name))) return;
+  } catch (error) {
+    // Opening the folder reports any other problem.
+    if (codeOf(error) !== "ENOENT") return;
+  }
+  const message = `${folder} holds no log any more: put the folder back, or replace the node`;
+  throw new GraftError("DATA_FOLDER_LOST", message, { folder, file: folder });
+}

@@ -5,16 +5,17 @@
  * synced, and only then renamed. A backup that fails therefore never harms an older one.
  */
 import { randomBytes } from "node:crypto";
-import { open, realpath, rename, rm } from "node:fs/promises";
+import { open, realpath, rename, rm, stat } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { codeOf } from "../../errors.ts";
 import { READ_ONLY } from "../../platform/input.ts";
 import { PRIVATE_FILE } from "../../platform/permissions.ts";
 import { realFileSystem } from "../../storage/real-file-system.ts";
+import { supersedes } from "../../wire/lineage.ts";
 import { backupNotWritten, notReplaced } from "./backup-errors.ts";
 import { type BackupWriter, encodeBackup } from "./backup-format.ts";
-import { BACKUP_MAGIC } from "./backup-header.ts";
-import { keepOtherBackup } from "./other-backup.ts";
+import { BACKUP_MAGIC, type BackupHeader } from "./backup-header.ts";
+import { openBackup } from "./backup-reader.ts";
 
 /** The file is synced after this many bytes. One sync at the end would delay the log of a node on the same disk. */
 const UNSYNCED_BYTES_MAX = 8 * 1024 * 1024;
@@ -76,4 +77,40 @@ async function replaceablePath(file: string): Promise<string> {
   } finally {
     await handle.close();
   }
+}
+
+/**
+ * Keeps the backup that a new one would replace, if the two are of different clusters. Nodes that have lost their
+ * folders may form an empty cluster, whose nightly backup would otherwise destroy the only copy of the data.
+ *
+ * Renames `file` to `keptAs`, unless a backup with the header `next` may replace it. Returns whether it has.
+ */
+async function keepOtherBackup(file: string, keptAs: string, next: BackupHeader): Promise<boolean> {
+  if (await isMissingOrEmpty(file)) return false;
+  const earlier = await headerOf(file);
+  if (earlier !== null && continues(next, earlier)) return false;
+  await rename(file, keptAs);
+  await realFileSystem.syncFolder(dirname(keptAs));
+  return true;
+}
+
+/** A restored cluster continues its origin. A copy that was restored under another name, for a trial, does not. */
+const continues = (next: BackupHeader, earlier: BackupHeader): boolean =>
+  next.clusterName === earlier.clusterName &&
+  (next.clusterId === earlier.clusterId || supersedes(next.clusterId, earlier.clusterId));
+
+async function isMissingOrEmpty(file: string): Promise<boolean> {
+  try {
+    return (await stat(file)).size === 0;
+  } catch (error) {
+    if (codeOf(error) === "ENOENT") return true;
+    throw error;
+  }
+}
+
+/** Returns null if the head cannot be read, as when a newer version wrote it. Such a backup may be of any cluster. */
+async function headerOf(file: string): Promise<BackupHeader | null> {
+  const reader = await openBackup(file).catch(() => null);
+  await reader?.close();
+  return reader?.header ?? null;
 }

@@ -5,9 +5,11 @@
  * node, once it has begun.
  */
 
+import { constants, openSync } from "node:fs";
 import { stat } from "node:fs/promises";
+import { Socket } from "node:net";
 import type { Writable } from "node:stream";
-import { type ErrorCode, type GraftError, isGraftError } from "../../errors.ts";
+import { codeOf, type ErrorCode, type GraftError, isGraftError } from "../../errors.ts";
 import { NamedStream, nameOf } from "../../platform/named-stream.ts";
 import { abortable } from "../../platform/signals.ts";
 import { explainTimeout } from "../../platform/timeouts.ts";
@@ -20,12 +22,11 @@ import { answersIn, type ClusterStatus, isNonMember, type MemberStatus } from ".
 import type { NodeStatus } from "../operator/node-status.ts";
 import { requestStatus } from "../operator/status.ts";
 import { checkPath, checkProgressOptions, type ProgressOptions, withProgress } from "./arguments.ts";
-import { backupFailed, nodesFailed } from "./backup-errors.ts";
+import { backupFailed, backupNotWritten, nodesFailed } from "./backup-errors.ts";
 import { createBackup } from "./backup-file.ts";
-import type { BackupSummary, BackupWriter } from "./backup-format.ts";
+import { type BackupSummary, type BackupWriter, encodeBackup } from "./backup-format.ts";
 import type { BackupHeader } from "./backup-header.ts";
 import { type BackupInfo, backupInfo } from "./backup-info.ts";
-import { openNamedPipe, streamWriter } from "./backup-pipe.ts";
 import { type BackupContents, countingContents } from "./contents.ts";
 import { Download, type DownloadOptions, RETRY_PAUSE_MS } from "./download.ts";
 
@@ -199,4 +200,51 @@ function failureOf(status: ClusterStatus, failures: ReadonlyMap<NodeId, GraftErr
   if (failures.size > 0) return nodesFailed(cluster, failures);
   if (state === "noCluster" || state === "noAnswer") return backupFailed(cluster, "noAnswer");
   return backupFailed(cluster, "noLeader");
+}
+
+const READER_POLL_MS = 50;
+
+/**
+ * Writes a backup to a stream or a named pipe, as fast as its reader takes it.
+ *
+ * The stream is left open.
+ */
+export function streamWriter({ name, stream }: NamedStream<Writable>, signal?: AbortSignal): BackupWriter {
+  let isUntouched = true;
+  const append = (bytes: Uint8Array): Promise<void> =>
+    new Promise((resolve, reject) => {
+      signal?.throwIfAborted();
+      isUntouched = false;
+      const onAbort = (): void => reject(signal?.reason);
+      signal?.addEventListener("abort", onAbort);
+      stream.write(bytes, (error) => {
+        signal?.removeEventListener("abort", onAbort);
+        if (error) reject(backupNotWritten(name, error));
+        else resolve();
+      });
+    });
+  // The callback of `write` gets the same error.
+  stream.on("error", () => undefined);
+  return {
+    get canStartOver() {
+      return isUntouched;
+    },
+    write: (header, chunks) => encodeBackup(name, header, chunks, append),
+    close: async () => undefined,
+  };
+}
+
+/**
+ * Waits until the pipe has a reader. It polls, because nothing could cancel a blocking `open`.
+ * @throws GraftError BACKUP_NOT_WRITTEN, or the reason of the signal
+ */
+export async function openNamedPipe(path: string, signal?: AbortSignal): Promise<Socket> {
+  for (; ; await sleep(READER_POLL_MS)) {
+    signal?.throwIfAborted();
+    try {
+      return new Socket({ fd: openSync(path, constants.O_WRONLY | constants.O_NONBLOCK), readable: false });
+    } catch (error) {
+      if (codeOf(error) !== "ENXIO") throw backupNotWritten(path, error);
+    }
+  }
 }

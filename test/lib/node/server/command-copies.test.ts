@@ -1,7 +1,7 @@
 /** The retries of a command that waits in the leader's queue share its answer. */
 import { expect, test, vi } from "vitest";
 import type { ClientAccount } from "../../../../src/lib/node/server/flow/client-accounts.ts";
-import { CommandCopies } from "../../../../src/lib/node/server/flow/command-copies.ts";
+import { CommandCopies } from "../../../../src/lib/node/server/flow/command-scheduler.ts";
 import type { ClientRequest, Respond } from "../../../../src/lib/raft/ports/client-listener.ts";
 
 const ALICE = { id: "alice" } as ClientAccount;

@@ -8,8 +8,12 @@ import {
   IDLE_MS,
   TRANSFERS_MAX,
 } from "../../../../src/lib/operations/backup/backup-source.ts";
-import { Download, type DownloadOptions } from "../../../../src/lib/operations/backup/download.ts";
-import { READS_IN_FLIGHT, ReadSize } from "../../../../src/lib/operations/backup/read-size.ts";
+import {
+  Download,
+  type DownloadOptions,
+  READS_IN_FLIGHT,
+  ReadSize,
+} from "../../../../src/lib/operations/backup/download.ts";
 import { CHUNK_BYTES_MAX, encodeRequest } from "../../../../src/lib/operations/backup/transfer-messages.ts";
 import { OperatorChannel } from "../../../../src/lib/operations/operator/channel.ts";
 import { listenToOperator } from "../../../../src/lib/operations/operator/listener.ts";

@@ -4,9 +4,14 @@
  * only while this node leads.
  */
 import { reasonOf } from "../../../errors.ts";
-import { ExpiredLeases } from "../../../operations/application/expired-leases.ts";
-import type { ExpiredLease, FindingList } from "../../../operations/application/findings.ts";
+import {
+  type ExpiredLease,
+  type FindingList,
+  LISTED_FINDINGS_MAX,
+  NAME_LENGTH_MAX,
+} from "../../../operations/application/findings.ts";
 import type { HeldWatch } from "../../../operations/application/survey.ts";
+import { shortText } from "../../../operations/jobs/reading.ts";
 import { type ClientResponse, failureResponse, NOT_LEADER, type Respond } from "../../../raft/ports/client-listener.ts";
 import type { Logger } from "../../../raft/ports/log.ts";
 import {
@@ -20,16 +25,24 @@ import {
   unknownNamespace,
 } from "../../../raft/ports/store.ts";
 import type { EntryAge } from "../../../store/entry-age.ts";
+import { textOf } from "../../../store/keys/bytes.ts";
 import type { StoredLease } from "../../../store/leases.ts";
 import type { Namespace, Namespaces } from "../../../store/namespaces.ts";
 import { invalid, Refused } from "../../../store/refusal.ts";
 import type { Store } from "../../../store/store.ts";
-import { type Decoded, type StoreQuery, storeQueries } from "../../../wire/store-codec.ts";
+import {
+  type Change,
+  type Decoded,
+  type StoreQuery,
+  type StoreResult,
+  storeQueries,
+  storeResults,
+  type WatchResult,
+} from "../../../wire/store-codec.ts";
 import { DeferredReads } from "./deferred-reads.ts";
 import { EntryAges } from "./entry-ages.ts";
 import { NamespaceDuties } from "./namespace-duties.ts";
 import { StoreReply } from "./reply.ts";
-import { createResultEncoder } from "./result-encoder.ts";
 import { StoreLog } from "./store-log.ts";
 import type { TermDuties, TermDutiesDeps } from "./term-duties.ts";
 
@@ -228,5 +241,81 @@ export class StoreCoordinator implements Coordinator {
     const deps = { ...this.#deps, deferredReads: this.#deferredReads, requestPoll: () => host.requestPoll() };
     this.#current = term === null ? null : { term, duties: new NamespaceDuties(store.namespaces, deps) };
     return this.#current?.duties ?? null;
+  }
+}
+
+/**
+ * Encodes results. The clients that one change wakes are served one after another, and share the bytes
+ * of the first one's result.
+ */
+function createResultEncoder(): (result: StoreResult) => Uint8Array {
+  let last: { readonly watch: WatchResult; readonly bytes: Uint8Array } | null = null;
+  return (result) => {
+    const { watch } = result;
+    const hasOnlyChanges = watch?.changes?.length && watch.moreEntries === undefined;
+    if (!hasOnlyChanges) return storeResults.encode(result);
+    if (last === null || !isSameResult(last.watch, watch)) last = { watch, bytes: storeResults.encode(result) };
+    return last.bytes;
+  };
+}
+
+const isSameResult = (a: WatchResult, b: WatchResult): boolean =>
+  a.cursor?.history === b.cursor?.history &&
+  a.cursor?.position === b.cursor?.position &&
+  a.cursor?.digest === b.cursor?.digest &&
+  a.moreChanges === b.moreChanges &&
+  a.changes?.length === b.changes?.length &&
+  (a.changes ?? []).every((change, at) => isSameChange(change, b.changes?.[at]));
+
+/** Values are the history's own arrays, so their bytes need no comparison. */
+const isSameChange = (a: Change, b: Change | undefined): boolean =>
+  a.revision === b?.revision &&
+  a.key === b?.key &&
+  a.position === b?.position &&
+  a.kind === b?.kind &&
+  a.value === b?.value;
+
+const KEPT_MS = 600_000;
+const KEPT_MAX = 1000;
+const NAMES_MAX = 3;
+
+/**
+ * Remembers the leases that have recently expired while their clients held something. Every node does so when it
+ * applies the expiry, so the record survives a leader change. It does not survive the node's restart.
+ */
+class ExpiredLeases {
+  /** Oldest first. */
+  readonly #records: { readonly atMs: number; readonly lease: Omit<ExpiredLease, "agoMs"> }[] = [];
+
+  /** Call this before the leases end. An eviction and the deletion of a namespace are the operator's own doing. */
+  note({ name: namespace, state, isDeleting }: Namespace, leaseIds: readonly string[], nowMs: number): void {
+    if (isDeleting) return;
+    for (const id of leaseIds) {
+      const stored = state.leases.get(id);
+      if (stored === null || stored.isEvicted) continue;
+      const locks = state.queues.claimsOf(id).flatMap((claim) => (claim.token === 0 ? [] : claim.locks));
+      if (locks.length + stored.keys.size === 0) continue;
+      const lease = {
+        namespace,
+        client: shortText(stored.client, NAME_LENGTH_MAX),
+        ttlMs: stored.ttlMs,
+        held: locks.length,
+        names: locks.slice(0, NAMES_MAX).map(({ name }) => shortText(textOf(name), NAME_LENGTH_MAX)),
+        ephemeralKeys: stored.keys.size,
+      };
+      this.#records.push({ atMs: nowMs, lease });
+    }
+    this.#records.splice(0, this.#records.length - KEPT_MAX);
+  }
+
+  /** Returns null if there are none. */
+  recent(nowMs: number): FindingList<ExpiredLease> | null {
+    const recent = this.#records.filter(({ atMs }) => nowMs - atMs <= KEPT_MS);
+    if (recent.length === 0) return null;
+    const latest = recent.slice(-LISTED_FINDINGS_MAX).reverse();
+    return {
+      count: recent.length,
+      items: latest.map(({ atMs, lease }) => ({ ...lease, agoMs: Math.floor(nowMs - atMs) })),
+    };
   }
 }
