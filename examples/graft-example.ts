@@ -5,6 +5,8 @@
  *     nats-server                                  in one terminal
  *     node dist/examples/graft-example.js 1        in three others, with 1, 2 and 3
  *
+ * Without nats-server, `npx graft cluster --port 4222` serves as the server.
+ *
  * Each process logs its id, state, state changes and errors to `graft-<n>.log` in the temporary folder, and its state,
  * the leader and the term once a second. Ctrl-C stops a process gracefully. Its vote stays in `graft-example-<n>`
  * beside the log, so that it cannot vote twice.
@@ -12,7 +14,7 @@
 import { appendFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { startNode } from "graft-ts";
+import { isGraftError, startNode } from "graft-ts";
 
 const [number = "1"] = process.argv.slice(2);
 if (!/^[1-9]\d?$/.test(number)) {
@@ -32,6 +34,12 @@ const node = await startNode({
   cluster: { name: "zy_cluster", size: 3 },
   nats: { servers: process.env.NATS_URL ?? "nats://127.0.0.1:4222" },
   dataDir: join(tmpdir(), `graft-example-${number}`),
+}).catch((error: unknown) => {
+  if (!isGraftError(error)) throw error;
+  process.stderr.write(`${error.message}\n`);
+  if (error.code === "NATS_UNREACHABLE")
+    process.stderr.write("Start a server in another terminal: nats-server, or npx graft cluster --port 4222\n");
+  process.exit(1);
 });
 log(`id ${node.id}, logging to ${logFile}`);
 // A node starts as a follower, and one that stays a follower has no change to report.

@@ -1,5 +1,5 @@
 /** Runs the example of docs/reference/go-graft.md as three processes with a server, and checks their logs. */
-import { spawn } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -68,4 +68,18 @@ test("three example processes agree on a leader, and each logs its id, its state
     expect(log.split("\n").slice(0, -1)).toEqual(terminal.lines);
     expect(log).toMatch(/state \w+ -> stopped, term \d+ \(closed\)/);
   }
+});
+
+test("without a server, the example says in two lines how to start one, and exits with 1", async () => {
+  const broker = await startBroker();
+  await broker.close();
+  const folder = await mkdtemp(join(tmpdir(), "graft-test-"));
+  onTestFinished(() => rm(folder, { recursive: true, force: true }));
+  const env = { ...process.env, NATS_URL: broker.url, TMPDIR: folder };
+  const { status, stderr } = spawnSync(process.execPath, [EXAMPLE, "1"], { env, encoding: "utf8" });
+  expect(stderr.trimEnd().split("\n")).toEqual([
+    expect.stringContaining(new URL(broker.url).host),
+    expect.stringContaining("graft cluster --port 4222"),
+  ]);
+  expect(status).toBe(1);
 });
