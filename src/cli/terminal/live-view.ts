@@ -10,7 +10,7 @@ import type { Readable } from "node:stream";
 import { failureMessage } from "../../i18n/error-message.ts";
 import type { Language } from "../../i18n/language.ts";
 import { translatorFor } from "../../i18n/messages.ts";
-import { connectLines, noteLine, summaryLine } from "../../lab/cluster/text/event-line.ts";
+import { connectLines, momentSpan, noteLine, summaryLine } from "../../lab/cluster/text/event-line.ts";
 import { EventLines } from "../../lab/cluster/text/event-lines.ts";
 import { clipSpans, type Span, span, spansText } from "../../lab/cluster/text/span.ts";
 import { chaosLines } from "../../lab/console/chaos-text.ts";
@@ -22,7 +22,7 @@ import { PROGRAM } from "../args/flags.ts";
 import type { ClusterCommandEnvironment, Output } from "../environment.ts";
 import type { GuardedOutput } from "./guarded-output.ts";
 import { JobControl } from "./job-control.ts";
-import { withoutNeedlessStack } from "./log-line.ts";
+import { logText } from "./log-line.ts";
 import { inputLineOf } from "./prompt-line.ts";
 import { type InputLine, Screen, terminalSize } from "./screen.ts";
 import { ThreadOutput } from "./thread-output.ts";
@@ -133,7 +133,8 @@ export function liveView(
       });
     },
     log(line) {
-      if (stderr.isTTY) screen.interrupt(() => stderr.write(`${withoutNeedlessStack(line)}\n`));
+      const moment = spansText([momentSpan(environment.nowMs())], colours);
+      if (stderr.isTTY) screen.interrupt(() => stderr.write(`${moment}${logText(line)}\n`));
       else stderr.write(`${line}\n`);
     },
     page: (url, atMs) => print(noteLine(translate("line.page", { url }), atMs)),

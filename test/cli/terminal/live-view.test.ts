@@ -136,9 +136,10 @@ describe("the live table of graft cluster", () => {
     expect(seen()).toMatch(/n2 +no answer/);
   });
 
-  test("lets logs scroll by above the table", () => {
-    fake.startOptions?.onLog?.('{"msg":"hello"}');
-    expect(fake.stderr.text).toBe('{"msg":"hello"}\n');
+  test("lets logs scroll by above the table, as text that cannot move the cursor", () => {
+    const log = jsonLog({ cluster: "graft", node: "n1" }, "warn", (line) => fake.startOptions?.onLog?.(line));
+    log.warn({ err: new GraftError("DISK_FULL", "no space\x1b[2J"), index: 7 }, "cannot write");
+    expect(fake.stderr.text).toMatch(/^ +\d+\.\d{3} {2}n1 warn: cannot write: no space\\x1b\[2J \(index: 7\)\n$/);
     expect(fake.stdout.text.endsWith("\x1b[J")).toBe(true);
   });
 
@@ -151,14 +152,13 @@ describe("the live table of graft cluster", () => {
   ])("logs %s", (_, err, isTTY, hasStack) => {
     fake.stderr.isTTY = isTTY;
     jsonLog({}, "warn", (line) => fake.startOptions?.onLog?.(line)).warn({ err }, "failed");
-    const logged = JSON.parse(fake.stderr.text);
-    expect(logged).toMatchObject({ msg: "failed", err: { message: "the cause" } });
-    expect("stack" in logged.err).toBe(hasStack);
+    expect(fake.stderr.text).toMatch(isTTY ? / warn: failed: the cause\n/ : /^\{.*"the cause".*"msg":"failed"\}\n$/);
+    expect(fake.stderr.text.includes("    at ")).toBe(hasStack);
   });
 
   test("logs a text that is not JSON, such as the stack of a failure, as it is", () => {
     fake.startOptions?.onLog?.("GraftError: broken\n    at file.js:1:1");
-    expect(fake.stderr.text).toBe("GraftError: broken\n    at file.js:1:1\n");
+    expect(fake.stderr.text).toContain(" GraftError: broken\n    at file.js:1:1\n");
   });
 
   test("is not redrawn for a log line if stderr is not the terminal", () => {
