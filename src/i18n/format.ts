@@ -1,13 +1,22 @@
 /** Formats durations, sizes and times for people, with no more precision than is useful. */
+import type { Language } from "./language.ts";
 
-/** Formats a duration, such as `12 ms`, `3.4 s`, `5 m 06 s` or `2 h 03 m`. */
-export function formatSpan(spanMs: number): string {
+/**
+ * Formats a duration, such as `12 ms`, `3.4 s`, `5 m 06 s` or `2 h 03 m`. Give the language for a duration in a
+ * sentence: Chinese uses the symbols ms and s too, but writes minutes and hours out.
+ */
+export function formatSpan(spanMs: number, language: Language = "en"): string {
   if (spanMs < 999.5) return `${Math.round(spanMs)} ms`;
   if (spanMs < 59_950) return `${(spanMs / 1000).toFixed(1)} s`;
   const seconds = Math.round(spanMs / 1000);
-  if (seconds < 3600) return `${Math.floor(seconds / 60)} m ${twoDigits(seconds % 60)} s`;
   const minutes = Math.floor(seconds / 60);
-  return `${Math.floor(minutes / 60)} h ${twoDigits(minutes % 60)} m`;
+  if (minutes < 60) {
+    if (language === "en") return `${minutes} m ${twoDigits(seconds % 60)} s`;
+    return seconds % 60 === 0 ? `${minutes} 分钟` : `${minutes} 分 ${seconds % 60} 秒`;
+  }
+  const hours = Math.floor(minutes / 60);
+  if (language === "en") return `${hours} h ${twoDigits(minutes % 60)} m`;
+  return minutes % 60 === 0 ? `${hours} 小时` : `${hours} 小时 ${minutes % 60} 分钟`;
 }
 
 /**

@@ -24,7 +24,7 @@ import type { SeenFault } from "./fault-watch.ts";
 import { logLines, stateLines } from "./inspection-text.ts";
 import type { ChaosControl } from "./prompt-chaos.ts";
 import type { PromptCommand } from "./prompt-command.ts";
-import { commandHelpLines, promptHelpLines, sidesLines } from "./prompt-text.ts";
+import { commandHelpLines, promptHelpLines, sidesLines, tableHelpLines } from "./prompt-text.ts";
 import { isPromptKeyword } from "./prompt-tokens.ts";
 import { placesOf, type RunningCluster, type RunningClusterNode } from "./running-cluster.ts";
 import { whyLines } from "./why-text.ts";
@@ -101,6 +101,7 @@ export class PromptExecutor {
       case "why":
         return this.#why(command.all);
       case "help":
+        if (command.about === "table") return tableHelpLines(translate);
         return command.about !== null && isPromptKeyword(command.about)
           ? commandHelpLines(translate, command.about, isOnPage)
           : promptHelpLines(translate, columns(), isOnPage);
@@ -187,7 +188,7 @@ export class PromptExecutor {
       .map(({ statement: fault, leftMs }) =>
         leftMs === null
           ? translate("prompt.faultStays", { fault })
-          : translate("prompt.faultLeft", { fault, time: formatSpan(leftMs) }),
+          : translate("prompt.faultLeft", { fault, time: formatSpan(leftMs, translate.language) }),
       );
   }
 

@@ -90,7 +90,7 @@ const RULES: Readonly<Partial<Record<PromptKeyword, Rule>>> = {
   why: (cursor) => ({ type: "why", all: cursor.take("all") }),
   show: (cursor, names) => ({ type: "show", node: needNode(cursor, names) }),
   log: (cursor, names) => ({ type: "log", node: needNode(cursor, names) }),
-  help: (cursor) => ({ type: "help", about: cursor.takeOneOf(PROMPT_KEYWORDS) }),
+  help: (cursor) => ({ type: "help", about: cursor.takeOneOf([...PROMPT_KEYWORDS, "table"]) }),
   transfer: (cursor, names) => ({ type: "transfer", node: takeNode(cursor, names) }),
   add,
   remove: (cursor, names) => ({ type: "remove", node: needNode(cursor, names) }),

@@ -124,7 +124,7 @@ const FORMS: Readonly<Record<PromptKeyword, readonly string[]>> = {
   log: ["log n1", "log leader"],
   heal: ["heal", "heal n2", "heal all"],
   why: ["why", "why all"],
-  help: ["help", "help pause"],
+  help: ["help", "help pause", "help table"],
   quit: ["quit"],
   put: ["put a 1", 'put "a key" some text'],
   get: ["get a"],
@@ -167,4 +167,20 @@ export const commandHelpLines = (translate: Translate, keyword: PromptKeyword, i
   `${keyword}: ${purposeOf(translate, keyword, isOnPage)}`,
   translate("prompt.help.forms"),
   ...FORMS[keyword].map((form) => `  ${form}`),
+];
+
+const EXPLAINED_COLUMNS = [
+  "currentTerm",
+  "leader",
+  "heartbeats",
+  "lastContact",
+  "commit",
+  "applied",
+  "log",
+  "snapshot",
+] as const;
+
+export const tableHelpLines = (translate: Translate): string[] => [
+  translate("prompt.help.table"),
+  ...columns(EXPLAINED_COLUMNS.map((column) => [translate(`table.${column}`), translate(`prompt.column.${column}`)])),
 ];

@@ -1,6 +1,9 @@
 /** The prompt's advice fits what the user has typed, and the place where it was typed. */
 import { expect, test } from "vitest";
 import { LANGUAGES } from "../../../src/i18n/language.ts";
+import { translatorFor } from "../../../src/i18n/messages.ts";
+import { textWidth } from "../../../src/i18n/text-width.ts";
+import { headings } from "../../../src/lab/console/node-table.ts";
 import type { PromptCommand } from "../../../src/lab/console/prompt-command.ts";
 import { PromptExecutor, type PromptExecutorDeps } from "../../../src/lab/console/prompt-executor.ts";
 
@@ -25,4 +28,12 @@ test.each(LANGUAGES)("`help` names the keys of a terminal, except on the dashboa
     expect(await answer({ type: "help", about }, { language })).toMatch(about === null ? /Tab.*Ctrl-C/s : /Ctrl-C/);
     expect(await answer({ type: "help", about }, { language, isOnPage: true })).not.toMatch(/Tab|arrow|上下键|Ctrl/);
   }
+});
+
+test.each(LANGUAGES)("`help` leads to `help table`, which explains each column of figures, in %s", async (language) => {
+  expect(await answer({ type: "help", about: null }, { language })).toContain("help table");
+  const [, ...lines] = (await answer({ type: "help", about: "table" }, { language })).split("\n");
+  const [_node, _role, ...figures] = headings(translatorFor(language), []).map(({ text }) => text);
+  expect(lines.map((line) => /^ {2}(\S+) {2,}\S/.exec(line)?.[1])).toEqual(figures);
+  for (const line of lines) expect(textWidth(line), line).toBeLessThan(80);
 });

@@ -101,6 +101,7 @@ describe("a line at the prompt", () => {
     ["log leader", { type: "log", node: "leader" }],
     ["why all", { type: "why", all: true }],
     ["help", { type: "help", about: null }],
+    ["help table", { type: "help", about: "table" }],
     ["? pause", { type: "help", about: "pause" }],
     ["帮助", { type: "help", about: null }],
     ["帮助　pause", { type: "help", about: "pause" }],
