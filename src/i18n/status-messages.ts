@@ -27,7 +27,7 @@ export function alarmText({ type, node, values, message }: Alarm, language: Lang
   if ((type === "diskSlow" || type === "leaseTooShort") && values.handler !== undefined)
     return translate(`alarm.${type}.handler`, {
       node: node ?? "",
-      time: formatSpan(Number(values.syncMs ?? values.roundTripMs)),
+      time: formatSpan(Number(values.syncMs ?? values.roundTripMs), language),
       percent: values.waitedPercent ?? "",
       handler: handlerText(values.handlerKind, values.handler, language),
     });
@@ -40,16 +40,19 @@ export function alarmText({ type, node, values, message }: Alarm, language: Lang
   if (type === "diskSlow" && (values.cause === "disk" || values.cause === "cpu"))
     return translate(`alarm.diskSlow.${values.cause}`, {
       node: node ?? "",
-      time: formatSpan(Number(values.syncMs)),
+      time: formatSpan(Number(values.syncMs), language),
       percent: values.waitedPercent ?? "",
     });
   if (type === "diskSlow" || type === "diskHung" || type === "commandsQueued" || type === "readsQueued")
-    return translate(`alarm.${type}`, { node: node ?? "", time: formatSpan(Number(values.syncMs ?? values.waitMs)) });
+    return translate(`alarm.${type}`, {
+      node: node ?? "",
+      time: formatSpan(Number(values.syncMs ?? values.waitMs), language),
+    });
   if (type === "leaseTooShort")
     return translate("alarm.leaseTooShort", {
       node: node ?? "",
-      lease: formatSpan(Number(values.leaseMs)),
-      time: formatSpan(Number(values.roundTripMs)),
+      lease: formatSpan(Number(values.leaseMs), language),
+      time: formatSpan(Number(values.roundTripMs), language),
       flags: `--lease ${values.advisedLeaseMs} --election-timeout ${values.advisedTimeoutMinMs}-${values.advisedTimeoutMaxMs}`,
     });
   // A node of a later version may raise other alarms.

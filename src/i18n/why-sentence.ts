@@ -86,7 +86,7 @@ function mayHaveGoneOn({ cause, blamed, previous }: Why): boolean {
 function causeText(translate: Translate, why: Why, timeKey: "why.for" | "why.forAtLeast"): string {
   const { cause, blamed, previous, forMs } = why;
   const node = blamed.length > 0 ? blamed.join(", ") : (previous ?? "-");
-  const time = forMs === null ? "" : translate(timeKey, { time: formatSpan(forMs) });
+  const time = forMs === null ? "" : translate(timeKey, { time: formatSpan(forMs, translate.language) });
   switch (cause) {
     case "firstElection":
     case "brokerDown":
@@ -109,7 +109,7 @@ function evidenceOf(translate: Translate, { leader, previous, final, evidence }:
   return [
     ...(silenceMs === null || previous === null
       ? []
-      : [translate("why.silence", { node: leader, time: formatSpan(silenceMs) })]),
+      : [translate("why.silence", { node: leader, time: formatSpan(silenceMs, translate.language) })]),
     ...(hint === null ? [] : [translate(`why.hint.${hint}`)]),
     ...(final ? [] : [translate("why.notFinal")]),
   ];

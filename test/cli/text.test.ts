@@ -103,6 +103,16 @@ test.each([
 ])("a span of %d ms is formatted as %s", (spanMs, text) => expect(formatSpan(spanMs)).toBe(text));
 
 test.each([
+  [3400, "3.4 s"],
+  [59_951, "1 分钟"],
+  [306_000, "5 分 6 秒"],
+  [3_599_600, "1 小时"],
+  [7_380_000, "2 小时 3 分钟"],
+])("in a Chinese sentence, a span of %d ms is written as %s", (spanMs, text) =>
+  expect(formatSpan(spanMs, "zh")).toBe(text),
+);
+
+test.each([
   [999, "999"],
   [1000, "1.0K"],
   [256 * 1024, "256K"],

@@ -1,5 +1,6 @@
 /** What the commands that send an operator's requests share: their connection, and how they show ages and operands. */
 import { formatSpan } from "../../i18n/format.ts";
+import type { Language } from "../../i18n/language.ts";
 import { clipText, printable } from "../../i18n/text-width.ts";
 import { hasCode } from "../../lib/client/calls/store-access.ts";
 import { connect } from "../../lib/client/connect.ts";
@@ -39,6 +40,7 @@ export function asOperatorOrClient<T>(
   );
 }
 
-export const formatAge = ({ ageMs, mayBeOlder }: EntryAge): string => `${mayBeOlder ? ">= " : ""}${formatSpan(ageMs)}`;
+export const formatAge = ({ ageMs, mayBeOlder }: EntryAge, language: Language): string =>
+  `${mayBeOlder ? ">= " : ""}${formatSpan(ageMs, language)}`;
 
 export const shownOperand = (text: string): string => clipText(printable(text), 200);

@@ -29,7 +29,7 @@ export function conflictLines(status: ClusterStatus, language: Language): string
       clusterId,
       voters: voters.map(({ id }) => id).join(", "),
       leadership: hasQuorum ? leadership : translate("clusters.noQuorum"),
-      time: formatSpan(uptimeMs),
+      time: formatSpan(uptimeMs, language),
     });
     return [summary, ...serverLines(status, clusterId, language)];
   });
@@ -80,6 +80,6 @@ export function expectedClustersOf(status: ClusterStatus): ExpectedCluster[] {
 export function expectedClusterLines(status: ClusterStatus, language: Language): string[] {
   return expectedClustersOf(status).map(({ clusterId: expected, durationMs }) => {
     const key = supersedes(status.clusterId ?? "", expected) ? "expected.replaced" : "expected.lost";
-    return statusTranslator(language)(key, { expected, time: formatSpan(durationMs) });
+    return statusTranslator(language)(key, { expected, time: formatSpan(durationMs, language) });
   });
 }

@@ -81,7 +81,7 @@ function delayTexts({ id: node, cpuShortage, slowHandler }: NodeStatus, language
   const translate = findingsTranslator(language);
   const shortage = slowHandler ?? cpuShortage;
   if (shortage === undefined) return [];
-  const values = { node, percent: shortage.waitedPercent, time: formatSpan(shortage.windowMs) };
+  const values = { node, percent: shortage.waitedPercent, time: formatSpan(shortage.windowMs, translate.language) };
   if (slowHandler === undefined) return [translate("cpu", values)];
   return [translate("slowHandler", { ...values, handler: handlerText(slowHandler.kind, slowHandler.name, language) })];
 }
@@ -117,13 +117,15 @@ export function endedAlarmLines(status: ClusterStatus, language: Language): stri
       ({ id, lastLeaderChange }) => lastLeaderChange?.term === why.term && [why.previous, ...why.blamed].includes(id),
     )
     .flatMap(({ endedAlarms = [] }) => endedAlarms)
-    .map((alarm) => translate("ended", { text: endedText(alarm, language), time: formatSpan(alarm.endedAgoMs) }));
+    .map((alarm) =>
+      translate("ended", { text: endedText(alarm, language), time: formatSpan(alarm.endedAgoMs, translate.language) }),
+    );
 }
 
 function endedText({ type, node, values, message }: EndedAlarm, language: Language): string {
   const translate = findingsTranslator(language);
   const { cause, syncMs, waitMs, roundTripMs } = values;
-  const about = { node: node ?? "", time: formatSpan(Number(syncMs ?? waitMs ?? roundTripMs)) };
+  const about = { node: node ?? "", time: formatSpan(Number(syncMs ?? waitMs ?? roundTripMs), translate.language) };
   if (values.handler !== undefined)
     return translate("ended.handler", { ...about, handler: handlerText(values.handlerKind, values.handler, language) });
   if (type === "diskSlow" && (cause === "disk" || cause === "cpu")) return translate(`ended.${cause}`, about);
@@ -144,7 +146,7 @@ function endedText({ type, node, values, message }: EndedAlarm, language: Langua
 const quoted = (name: string): string => JSON.stringify(name);
 
 function ageText({ ageMs, mayBeOlder }: EntryAge, translate: Translate): string {
-  const time = formatSpan(ageMs);
+  const time = formatSpan(ageMs, translate.language);
   return mayBeOlder ? translate("atLeast", { time }) : time;
 }
 
@@ -172,7 +174,12 @@ function expiryText({ client, ttlMs, agoMs, held, names, ephemeralKeys }: Expire
   const keys = translate("expired.keys", { count: ephemeralKeys });
   const parts = [...(held > 0 ? [claims] : []), ...(ephemeralKeys > 0 ? [keys] : [])];
   const lost = parts.join(translate("separator"));
-  return translate("expired", { client: quoted(client), ttl: formatSpan(ttlMs), time: formatSpan(agoMs), lost });
+  return translate("expired", {
+    client: quoted(client),
+    ttl: formatSpan(ttlMs, translate.language),
+    time: formatSpan(agoMs, translate.language),
+    lost,
+  });
 }
 
 const futureText = ({ name, runner, dueMs, aheadMs }: FutureRun, translate: Translate): string =>
@@ -180,11 +187,11 @@ const futureText = ({ name, runner, dueMs, aheadMs }: FutureRun, translate: Tran
     name: quoted(name),
     runner: quoted(runner),
     due: formatTime(dueMs),
-    time: formatSpan(aheadMs),
+    time: formatSpan(aheadMs, translate.language),
   });
 
 const overrunText = ({ name, runMs, skipped }: ScheduleOverrun, translate: Translate): string =>
-  translate("overrun", { name: quoted(name), time: formatSpan(runMs), count: skipped });
+  translate("overrun", { name: quoted(name), time: formatSpan(runMs, translate.language), count: skipped });
 
 function pausedText({ count, items }: FindingList<PausedSchedule>, translate: Translate): string {
   const names = items.map(({ namespace, name }) =>

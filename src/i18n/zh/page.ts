@@ -78,7 +78,7 @@ export const PAGE_ZH = {
   "legend.append": "条目",
   "legend.snapshot": "快照",
   "legend.reply": "应答",
-  "legend.held": "被扣留",
+  "legend.held": "已拦下",
   "message.preVote": "预投票？",
   "message.vote": "投票？",
   "message.heartbeat": "心跳",
@@ -332,7 +332,7 @@ export const PAGE_ZH = {
   "inspector.put": "任期 {term} 的条目 {index}（{name} = {value}）",
   "inspector.arrived": "已送达",
   "inspector.lost": "已丢失",
-  "inspector.held": "被扣留",
+  "inspector.held": "已拦下",
   "inspector.underWay": "在途中",
   "decision.upToDate":
     "{receiver} 同意。{sender} 的日志止于任期 {entryTerm} 的条目 {index}，{receiver} 的日志止于任期 {ownTerm} 的条目 {ownIndex}，前者不比后者旧。",

@@ -42,8 +42,8 @@ function endLines(translate: Translate, report: ChaosReport, atMs: number): Span
   const values = { level, seed, operations, unknown, leaderChanges, faults: count };
   const summary = translate("chaos.summary", {
     ...values,
-    duration: formatSpan(durationMs),
-    outage: formatSpan(longestOutageMs),
+    duration: formatSpan(durationMs, translate.language),
+    outage: formatSpan(longestOutageMs, translate.language),
   });
   const verdict =
     violations.length === 0

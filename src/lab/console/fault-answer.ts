@@ -21,7 +21,7 @@ export function faultAnswer(
   if (isDoneOnce(fault)) return what;
   return lastsMs === null
     ? translate(isOnPage ? "prompt.untilHeal.page" : "prompt.untilHeal", { what })
-    : translate("prompt.for", { what, time: formatSpan(lastsMs) });
+    : translate("prompt.for", { what, time: formatSpan(lastsMs, translate.language) });
 }
 
 function clauses(translate: Translate, fault: Fault<string>): string[] {
@@ -40,7 +40,10 @@ function clauses(translate: Translate, fault: Fault<string>): string[] {
       return nodes.map((node) => translate(`prompt.did.${type}`, { node }));
     }
     case "slowLoop": {
-      const times = { busy: formatSpan(fault.busyMs), every: formatSpan(fault.everyMs) };
+      const times = {
+        busy: formatSpan(fault.busyMs, translate.language),
+        every: formatSpan(fault.everyMs, translate.language),
+      };
       return fault.nodes.map((node) => translate("prompt.did.slowLoop", { node, ...times }));
     }
     case "disk":
@@ -62,9 +65,9 @@ function clauses(translate: Translate, fault: Fault<string>): string[] {
     case "drift":
       return [translate("prompt.did.drift", { node: fault.node, drift: percent(fault.rate - 1) })];
     case "jump":
-      return [translate("prompt.did.jump", { node: fault.node, time: signedSpan(fault.ms) })];
+      return [translate("prompt.did.jump", { node: fault.node, time: signedSpan(translate, fault.ms) })];
     case "broker":
-      return [translate("prompt.did.broker", { time: formatSpan(fault.downMs) })];
+      return [translate("prompt.did.broker", { time: formatSpan(fault.downMs, translate.language) })];
     case "brokerStop":
     case "brokerPause":
       return [translate(`prompt.did.${fault.type}`)];
@@ -84,14 +87,14 @@ const DISK = {
 
 const diskClause = (translate: Translate, node: string, how: DiskFault): string =>
   how.type === "slow"
-    ? translate("prompt.did.diskSlow", { node, time: formatSpan(how.ms) })
+    ? translate("prompt.did.diskSlow", { node, time: formatSpan(how.ms, translate.language) })
     : translate(DISK[how.type], { node });
 
 function linkConditionClause(translate: Translate, links: string, condition: LinkCondition): string {
   if ("chance" in condition)
     return translate(`prompt.did.${condition.type}`, { links, chance: percent(condition.chance) });
-  const min = formatSpan(condition.minMs);
-  const max = formatSpan(condition.maxMs);
+  const min = formatSpan(condition.minMs, translate.language);
+  const max = formatSpan(condition.maxMs, translate.language);
   const time = min === max ? min : translate("prompt.timeRange", { min, max });
   return translate(`prompt.did.${condition.type}`, { links, time });
 }
@@ -113,4 +116,5 @@ function linksText(translate: Translate, [link, back]: readonly FaultLink<string
 }
 
 const percent = (part: number): string => `${Number((part * 100).toFixed(4))}%`;
-const signedSpan = (ms: number): string => `${ms < 0 ? "-" : "+"}${formatSpan(Math.abs(ms))}`;
+const signedSpan = (translate: Translate, ms: number): string =>
+  `${ms < 0 ? "-" : "+"}${formatSpan(Math.abs(ms), translate.language)}`;

@@ -42,4 +42,4 @@ export function faultsLine(translate: Translate, faults: readonly SeenFault[]): 
 const leftText = (translate: Translate, leftMs: number | null): string =>
   leftMs === null
     ? translate("table.untilHeal")
-    : translate("table.left", { time: formatSpan(Math.ceil(leftMs / 1000) * 1000) });
+    : translate("table.left", { time: formatSpan(Math.ceil(leftMs / 1000) * 1000, translate.language) });

@@ -93,8 +93,9 @@ export class ChaosControl {
   status(): string[] {
     if (this.#running === null) return [];
     const { request, seed, sinceMs } = this.#running;
-    const time = formatSpan(this.#deps.nowMs() - sinceMs);
-    return [this.#deps.translate("prompt.chaosRuns", { level: request.level, seed, time })];
+    const { translate, nowMs } = this.#deps;
+    const time = formatSpan(nowMs() - sinceMs, translate.language);
+    return [translate("prompt.chaosRuns", { level: request.level, seed, time })];
   }
 
   get isRunning(): boolean {

@@ -13,7 +13,10 @@ export function whyLines(translate: Translate, why: Why): string[] {
     [translate("explain.oldLeader"), oldLeaderFacts(translate, why)],
     [translate("explain.signs"), signs(translate, why)],
     [translate("explain.campaign"), campaignFacts(translate, why)],
-    [translate("explain.result"), [translate("explain.won", { leader, time: formatSpan(evidence.askedMs) })]],
+    [
+      translate("explain.result"),
+      [translate("explain.won", { leader, time: formatSpan(evidence.askedMs, translate.language) })],
+    ],
   ];
   return [
     translate("explain.head", { leader, term }),
@@ -38,7 +41,8 @@ function signs(translate: Translate, { leader, previous, evidence }: Why): strin
   if (previous === null) return [];
   const { silenceMs, hint, missedBy } = evidence;
   const facts: string[] = [];
-  if (silenceMs !== null) facts.push(translate("explain.silence", { leader, previous, time: formatSpan(silenceMs) }));
+  if (silenceMs !== null)
+    facts.push(translate("explain.silence", { leader, previous, time: formatSpan(silenceMs, translate.language) }));
   if (hint !== null) facts.push(translate(`why.hint.${hint}`));
   if (missedBy.length > 0) facts.push(translate("explain.missedBy", { nodes: missedBy.join(", "), previous }));
   return facts;

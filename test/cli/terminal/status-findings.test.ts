@@ -53,7 +53,7 @@ test.each<[string, ApplicationFindings, string, RegExp]>([
     "a long wait",
     { longWaits: { count: 3, items: [WAIT] } },
     'WARNING: 3 requests wait for the lock "orders", the oldest for 12.0 s. The client "web-1" has held it for 1 m 05 s.\n2 more such locks have waiters.',
-    /3 个请求.*"orders".*12\.0 s.*"web-1".*1 m 05 s.*\n另有 2 个这样的锁/,
+    /3 个请求.*"orders".*12\.0 s.*"web-1".*1 分 5 秒.*\n另有 2 个这样的锁/,
   ],
   [
     "a long wait for a semaphore, whose age is a lower bound",
@@ -91,7 +91,7 @@ test.each<[string, ApplicationFindings, string, RegExp]>([
     "a run in the future",
     { futureRuns: one({ namespace: "default", name: "report", runner: "web-3", dueMs: 1e12, aheadMs: 7_200_000 }) },
     `the last run of the schedule "report" was for ${formatTime(1e12)}, which is 2 h 00 m in the future, and no tick runs until then. Compare the clock of its replica "web-3"`,
-    /"report".*2 h 00 m.*"web-3"/,
+    /"report".*2 小时.*"web-3"/,
   ],
   [
     "a schedule whose runs outlast its interval",
@@ -200,8 +200,8 @@ test("the ended alarm of the previous leader follows the leader change, and that
 });
 
 test.each([
-  ["formed anew", "b2", /1 m 05 s.* a1\..*does not have the data.*backup before you restart/, /a1.*1 m 05 s.*备份/],
-  ["restored", successorId("a1", 7, "0123456789"), /1 m 05 s.* a1,.*restored(?!.*backup)/, /a1.*1 m 05 s.*取代/],
+  ["formed anew", "b2", /1 m 05 s.* a1\..*does not have the data.*backup before you restart/, /a1.*1 分 5 秒.*备份/],
+  ["restored", successorId("a1", 7, "0123456789"), /1 m 05 s.* a1,.*restored(?!.*backup)/, /a1.*1 分 5 秒.*取代/],
 ])("a cluster that was %s warns once of the old one's clients, and stays healthy", (_, clusterId, english, chinese) => {
   const asked = (id: string, durationMs: number): NodeStatus =>
     asReceived(statusOf(id, { clusterId }, { expectedClusters: [{ clusterId: "a1", durationMs }] }));

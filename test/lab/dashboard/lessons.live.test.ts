@@ -562,7 +562,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       expect(await panel.isHidden()).toBe(true);
       await page.keyboard.press("Enter");
       await page.locator("#language").click();
-      await shows(page, "#inspector").toContain("被扣留");
+      await shows(page, "#inspector").toContain("已拦下");
       await page.keyboard.press("ArrowRight");
       expect(await panel.isHidden()).toBe(true);
     });

@@ -49,14 +49,19 @@ export function reportCluster(
   const translate = restoreTranslator(run.language);
   const { folder, cluster, node, keys, index, lockWaitMs, longestTtlMs } = made;
   if (made.isClockBehind) run.printError(translate("clockBehind"));
-  if (lockWaitMs < longestTtlMs) run.printError(translate("shortWait", { ttl: formatSpan(longestTtlMs) }));
+  if (lockWaitMs < longestTtlMs)
+    run.printError(translate("shortWait", { ttl: formatSpan(longestTtlMs, translate.language) }));
   const contents = translate(made.hasStateMachine ? "keysAndMachine" : "keys", {
     keys,
     size: formatSize(made.machineBytes),
   });
   run.print(translate("done", { folder: printable(folder), cluster, node, contents, index }));
   if (made.namespaces > 0) run.print(translate("namespaces", { namespaces: made.namespaces }));
-  run.print(lockWaitMs === 0 ? translate("noLockWait") : translate("lockWait", { wait: formatSpan(lockWaitMs) }));
+  run.print(
+    lockWaitMs === 0
+      ? translate("noLockWait")
+      : translate("lockWait", { wait: formatSpan(lockWaitMs, translate.language) }),
+  );
   if (maxTtlMs === undefined) run.print(translate("lockWaitAdvice"));
   const machine = made.hasStateMachine ? ["--state-machine", stateMachine] : [];
   const words = ["graft", "node", "--name", cluster, "--id", node, "--data", folder, ...machine];

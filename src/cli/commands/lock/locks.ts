@@ -83,7 +83,7 @@ function described(translate: ReturnType<typeof lockTranslator>, lock: FoundLock
   const who = ({ client, mode }: LockState["waiters"][number]): string =>
     showsModes ? translate(`locks.${mode}`, { client: printable(client) }) : printable(client);
   const withAge = (one: object, claim: string): string =>
-    hasAge(one) ? translate("locks.age", { claim, age: formatAge(one) }) : claim;
+    hasAge(one) ? translate("locks.age", { claim, age: formatAge(one, translate.language) }) : claim;
   const withTokens = holders.map((one) =>
     withAge(one, translate("locks.token", { client: who(one), fencingToken: one.fencingToken })),
   );
@@ -94,6 +94,8 @@ function described(translate: ReturnType<typeof lockTranslator>, lock: FoundLock
       ? translate("locks.semaphore", { name, limit })
       : translate(`locks.${kind}`, { name }),
     ...columns([...rows("holder", withTokens, holderCount), ...rows("waiter", waiting, waiterCount)]),
-    ...(pausedMs === undefined ? [] : [`  ${translate("locks.paused", { wait: formatSpan(pausedMs) })}`]),
+    ...(pausedMs === undefined
+      ? []
+      : [`  ${translate("locks.paused", { wait: formatSpan(pausedMs, translate.language) })}`]),
   ];
 }

@@ -62,8 +62,8 @@ function table({ language }: CommandRun, clients: readonly ClientStatus[]): stri
   const rows = clients.map(({ client, namespace, ttlMs, claims, load, leaseId, isEvicted, ...age }) => [
     printable(client),
     namespace,
-    formatSpan(ttlMs),
-    formatAge(age),
+    formatSpan(ttlMs, language),
+    formatAge(age, language),
     String(claims),
     load === null ? "-" : `${load.requestsPerSecond.toFixed(1)}/s`,
     load === null ? "-" : `${formatSize(Math.round(load.bytesPerSecond))}/s`,
@@ -96,7 +96,7 @@ async function evict(
   await operator.evict(found, { now });
   const { client, namespace, leaseId, ttlMs } = found;
   run.emitJson("evicted", { client, namespace, leaseId, now });
-  const shown = { client: printable(client), namespace, ttl: formatSpan(ttlMs) };
+  const shown = { client: printable(client), namespace, ttl: formatSpan(ttlMs, run.language) };
   run.print(manageTranslator(run.language)(now ? "clients.ended" : "clients.evicted", shown));
   return 0;
 }

@@ -88,7 +88,8 @@ function list(run: CommandRun, { cluster, term, members, featureLevel, leaseMs }
 function described(translate: Translate, member: MemberReport): string {
   const { silentMs, behind } = member;
   const role = member.role === "learner" ? translate("members.learner") : translate(`role.${member.role}`);
-  if (silentMs >= SILENT_MS) return translate("members.silent", { role, time: formatSpan(silentMs) });
+  if (silentMs >= SILENT_MS)
+    return translate("members.silent", { role, time: formatSpan(silentMs, translate.language) });
   if (member.replaying) return translate("members.replaying", { role, count: behind ?? 0 });
   return behind === null || behind === 0 ? role : translate("members.behind", { role, count: behind });
 }

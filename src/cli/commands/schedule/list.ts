@@ -123,7 +123,7 @@ function described(
   if (lastRun?.isInFuture) add("warning", translate("list.future", { key: SCHEDULES_PREFIX + name }));
   const title =
     cron === undefined
-      ? translate("list.every", { name, every: formatSpan(everyMs) })
+      ? translate("list.every", { name, every: formatSpan(everyMs, translate.language) })
       : translate("list.cron", { name, cron, timeZone });
   return [printable(title), ...columns(rows)];
 }

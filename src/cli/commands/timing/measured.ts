@@ -56,12 +56,18 @@ function printDelays(run: CommandRun, cluster: string, delays: ClusterDelays): v
   const rows = DELAYS.flatMap((name) => {
     if (delays[name] === null) return [];
     const { ms, node, coveredMs } = delays[name];
-    return [[`  --${name} ${ms}ms`, translate(`measured.${name}`, { node, span: formatSpan(coveredMs) })]];
+    return [
+      [`  --${name} ${ms}ms`, translate(`measured.${name}`, { node, span: formatSpan(coveredMs, translate.language) })],
+    ];
   });
   if (rows.length > 0) run.print(`${translate("measured", { cluster })}\n${tableLines(rows).join("\n")}\n`);
   if (delays.slowNode === undefined) return;
   const { node, measuredBy, ms, othersMs } = delays.slowNode;
-  const finding = translate(`slowNode.${measuredBy}`, { node, time: formatSpan(ms), others: formatSpan(othersMs) });
+  const finding = translate(`slowNode.${measuredBy}`, {
+    node,
+    time: formatSpan(ms, translate.language),
+    others: formatSpan(othersMs, translate.language),
+  });
   run.print(`${translate("slowNode", { finding, node })}\n`);
 }
 

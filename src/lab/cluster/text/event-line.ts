@@ -55,9 +55,9 @@ function sentence(language: Language, event: Exclude<ClusterEvent, { type: "clus
     case "why":
       return whySentence(translate, event.why, event.refined);
     case "nodeHung":
-      return translate("line.nodeHung", { node: event.node, time: formatSpan(event.silentMs) });
+      return translate("line.nodeHung", { node: event.node, time: formatSpan(event.silentMs, translate.language) });
     case "nodeAnswers":
-      return translate("line.nodeAnswers", { node: event.node, time: formatSpan(event.hungMs) });
+      return translate("line.nodeAnswers", { node: event.node, time: formatSpan(event.hungMs, translate.language) });
     case "nodeGivenUp":
       return translate("line.nodeGivenUp", { node: event.node, error: operatingErrorMessage(language, event.error) });
     case "brokerDied":
@@ -98,7 +98,10 @@ function faultSentence(
   if (returnedAtMs !== undefined) return translate("line.faultReturned", { fault });
   const statesDuration = "forMs" in active.fault || "downMs" in active.fault;
   if (active.endsAtMs === null || statesDuration) return translate("line.faultBegan", { fault });
-  return translate("line.faultBeganFor", { fault, duration: formatSpan(active.endsAtMs - active.beganAtMs) });
+  return translate("line.faultBeganFor", {
+    fault,
+    duration: formatSpan(active.endsAtMs - active.beganAtMs, translate.language),
+  });
 }
 
 const stateChangeSentence = (translate: Translate, event: Extract<ClusterEvent, { type: "stateChange" }>): string =>
@@ -120,7 +123,7 @@ function styleOf(event: ClusterEvent): Style {
 
 export function summaryLine(translate: Translate, tally: RunTally, atMs: number, killed: boolean): Span[] {
   const values = {
-    duration: formatSpan(runDurationMs(tally, atMs)),
+    duration: formatSpan(runDurationMs(tally, atMs), translate.language),
     leaderChanges: tally.leaderChanges,
     term: tally.term,
   };

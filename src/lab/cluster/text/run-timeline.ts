@@ -154,7 +154,7 @@ export class RunTimeline {
     return [...this.#waits].map(({ sinceMs, text }) => ({
       atMs,
       type: "note",
-      text: (translate) => text(translate, formatSpan(atMs - sinceMs)),
+      text: (translate) => text(translate, formatSpan(atMs - sinceMs, translate.language)),
     }));
   }
 
