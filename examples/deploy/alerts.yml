@@ -57,14 +57,14 @@ groups:
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: "The syncs of {{ $labels.member }} keep taking more than 100 ms. Its disk is slow, or it is short of CPU. Check the CPU load and limit of the node, and the latency of its volume."
+          summary: "The syncs of {{ $labels.member }} keep taking more than 100 ms. Run graft status first, which tells a slow disk from a slow handler or a lack of CPU. If it names no cause, check the CPU load and limit of the node, and the latency of its volume."
 
       - alert: GraftLeaseTooShort
         expr: max by (job, member) (graft_alarm{type="leaseTooShort"}) == 1
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: "The round trip of {{ $labels.member }} is too long for its lease. Check that leader's own link to NATS first. If the links of all nodes are slow, graft status gives timeouts that work."
+          summary: "The round trip of {{ $labels.member }} is too long for its lease. Run graft status first, which names a slow handler. Otherwise check that leader's own link to NATS. If the links of all nodes are slow, graft status gives timeouts that work."
 
       - alert: GraftCommandsQueued
         expr: max by (job, member) (graft_alarm{type="commandsQueued"}) == 1
@@ -147,14 +147,14 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "One in 100 writes to the log of {{ $labels.instance }} takes more than 100 ms. Its disk is slow, or it is short of CPU. Check the CPU load and limit of the node, and the latency of its volume."
+          summary: "One in 100 writes to the log of {{ $labels.instance }} takes more than 100 ms. Run graft status first, which tells a slow disk from a slow handler or a lack of CPU. If it names no cause, check the CPU load and limit of the node, and the latency of its volume."
 
       - alert: GraftSlowEventLoop
         expr: histogram_quantile(0.99, rate(graft_event_loop_delay_seconds_bucket[5m])) > 0.1
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "The Raft thread of {{ $labels.instance }} often stalls for more than 100 ms past the time at which a timer was due."
+          summary: "The Raft thread of {{ $labels.instance }} often stalls for more than 100 ms past the time at which a timer was due. graft status names a slow handler or a lack of CPU."
 
       # A node that is not ready may have old records. The lines with `max by (job)` cover the jobs that have no series of their own.
       # A range [15m:1m] has one sample for each minute, so one burst of failures raises no alert. The reset of a counter is no failure.

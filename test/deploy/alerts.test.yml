@@ -95,6 +95,18 @@ tests:
         exp_alerts:
           - exp_labels: { job: graft, severity: warning }
             exp_annotations: { summary: The store of graft uses 90% of its limit storeBytes. }
+      - alertname: GraftDiskSlowAlarm
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: { job: graft, member: n1, severity: warning }
+            exp_annotations:
+              summary: The syncs of n1 keep taking more than 100 ms. Run graft status first, which tells a slow disk from a slow handler or a lack of CPU. If it names no cause, check the CPU load and limit of the node, and the latency of its volume.
+      - alertname: GraftSlowDisk
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: { job: graft, instance: a, severity: warning }
+            exp_annotations:
+              summary: One in 100 writes to the log of a takes more than 100 ms. Run graft status first, which tells a slow disk from a slow handler or a lack of CPU. If it names no cause, check the CPU load and limit of the node, and the latency of its volume.
 
   # A failed scrape sets `up` to 0 and marks the other series as stale. A target that disappears has a stale `up` too.
   - name: a cluster has no leader when its nodes are all down or all gone, whatever other clusters do
