@@ -48,7 +48,7 @@ test("a failed scheduled job shows in the metrics and the commands, and a succes
   await allNodesShow(`graft_schedule_failed${labels}`, 1);
   await expect
     .poll(() => cluster.run("status").then(({ code, stdout }) => [code, stdout]))
-    .toEqual([0, expect.stringContaining("Jobs: schedules 1 (1 failed, 0 overdue, 1 paused)")]);
+    .toEqual([0, expect.stringMatching(/1 schedule has failed.*1 schedule is paused.*Jobs: schedules 1\n/s)]);
   const { stdout } = await cluster.run("schedules");
   expect(stdout).toMatch(/fetch failed: refused by \\x1b\[31mdb\n.*paused/);
 

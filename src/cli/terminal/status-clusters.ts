@@ -77,7 +77,7 @@ export function expectedClustersOf(status: ClusterStatus): ExpectedCluster[] {
   return [...byId.values()].sort((a, b) => a.clusterId.localeCompare(b.clusterId, "en"));
 }
 
-export function expectedClusterLines(status: ClusterStatus, language: Language): string[] {
+export function expectedClusterTexts(status: ClusterStatus, language: Language): string[] {
   return expectedClustersOf(status).map(({ clusterId: expected, durationMs }) => {
     const key = supersedes(status.clusterId ?? "", expected) ? "expected.replaced" : "expected.lost";
     return statusTranslator(language)(key, { expected, time: formatSpan(durationMs, language) });

@@ -1,7 +1,4 @@
-/**
- * The warnings of `graft status` that change no state: the applications' trouble, different modules, a lack of CPU, a
- * slow handler, and ended alarms.
- */
+/** What `graft status` says about the trouble of applications and their jobs, and about alarms that have ended. */
 import { findingsTranslator } from "../../i18n/findings-messages.ts";
 import { formatSpan, formatTime } from "../../i18n/format.ts";
 import type { Language } from "../../i18n/language.ts";
@@ -22,68 +19,44 @@ import type { EntryAge } from "../../lib/store/entry-age.ts";
 
 type Translate = ReturnType<typeof findingsTranslator>;
 
-const SHOWN_HASH_CHARACTERS = 12;
+export interface Warning {
+  readonly line: string;
+  /** The number of findings that the line stands for. */
+  readonly count: number;
+}
 
-const answersOfMembers = ({ nodes }: ClusterStatus): NodeStatus[] =>
+const JOB_TROUBLES = ["failed", "overdue", "unserved", "failing"] as const;
+
+export const answersOfMembers = ({ nodes }: ClusterStatus): NodeStatus[] =>
   nodes.flatMap((node) => (isNonMember(node) ? [] : (node.detail ?? [])));
 
-export function findingLines(status: ClusterStatus, language: Language): string[] {
+export function applicationWarnings({ application = {}, jobs }: ClusterStatus, language: Language): Warning[] {
   const translate = findingsTranslator(language);
-  const { limits, longWaits, expiredLeases, futureRuns, overruns, pausedSchedules, areClientsUnknown } =
-    status.application ?? {};
-  const linesOf = <Item extends { readonly namespace: string }>(
+  const { limits, longWaits, expiredLeases, futureRuns, overruns, pausedSchedules } = application;
+  const warning = (text: string, namespace = DEFAULT_NAMESPACE): Warning => ({
+    line:
+      namespace === DEFAULT_NAMESPACE ? translate("warning", { text }) : translate("warningIn", { namespace, text }),
+    count: 1,
+  });
+  const warningsOf = <Item extends { readonly namespace: string }>(
     kind: "limits" | "longWaits" | "expiredLeases" | "futureRuns" | "overruns",
     list: FindingList<Item> | undefined,
     describe: (item: Item, translate: Translate) => string,
-  ): string[] => {
+  ): Warning[] => {
     if (list === undefined) return [];
-    const lines = list.items.map((item) => {
-      const { namespace } = item;
-      const text = describe(item, translate);
-      return namespace === DEFAULT_NAMESPACE
-        ? translate("warning", { text })
-        : translate("warningIn", { namespace, text });
-    });
+    const listed = list.items.map((item) => warning(describe(item, translate), item.namespace));
     const count = list.count - list.items.length;
-    return count > 0 ? [...lines, translate(`more.${kind}`, { count })] : lines;
+    return count > 0 ? [...listed, { line: translate(`more.${kind}`, { count }), count }] : listed;
   };
   return [
-    ...(pausedSchedules ? [pausedText(pausedSchedules, translate)] : []),
-    ...(areClientsUnknown ? [translate("clientsUnknown")] : []),
-    ...linesOf("limits", limits, limitText),
-    ...linesOf("longWaits", longWaits, waitText),
-    ...linesOf("expiredLeases", expiredLeases, expiryText),
-    ...linesOf("futureRuns", futureRuns, futureText),
-    ...linesOf("overruns", overruns, overrunText),
-    ...[
-      ...moduleTexts(status, translate),
-      ...answersOfMembers(status).flatMap((node) => delayTexts(node, language)),
-    ].map((text) => translate("warning", { text })),
+    ...warningsOf("limits", limits, limitText),
+    ...warningsOf("longWaits", longWaits, waitText),
+    ...warningsOf("expiredLeases", expiredLeases, expiryText),
+    ...JOB_TROUBLES.flatMap((kind) => (jobs?.[kind] ? warning(translate(`jobs.${kind}`, { count: jobs[kind] })) : [])),
+    ...warningsOf("futureRuns", futureRuns, futureText),
+    ...warningsOf("overruns", overruns, overrunText),
+    ...(pausedSchedules ? [warning(pausedText(pausedSchedules, translate))] : []),
   ];
-}
-
-/** Names the modules only while they differ. A node without a hash differs from none. */
-function moduleTexts(status: ClusterStatus, translate: Translate): string[] {
-  const nodesByHash = new Map<string, string[]>();
-  for (const { id, moduleHash } of answersOfMembers(status)) {
-    if (moduleHash === undefined) continue;
-    const node = id === status.leader ? translate("modules.leader", { node: id }) : id;
-    nodesByHash.set(moduleHash, [...(nodesByHash.get(moduleHash) ?? []), node]);
-  }
-  if (nodesByHash.size < 2) return [];
-  const modules = [...nodesByHash].map(([hash, nodes]) =>
-    translate("modules.one", { hash: hash.slice(0, SHOWN_HASH_CHARACTERS), nodes: nodes.join(translate("separator")) }),
-  );
-  return [translate("modules", { modules: modules.join(translate("modules.separator")) })];
-}
-
-function delayTexts({ id: node, cpuShortage, slowHandler }: NodeStatus, language: Language): string[] {
-  const translate = findingsTranslator(language);
-  const shortage = slowHandler ?? cpuShortage;
-  if (shortage === undefined) return [];
-  const values = { node, percent: shortage.waitedPercent, time: formatSpan(shortage.windowMs, translate.language) };
-  if (slowHandler === undefined) return [translate("cpu", values)];
-  return [translate("slowHandler", { ...values, handler: handlerText(slowHandler.kind, slowHandler.name, language) })];
 }
 
 /** What `--watch` compares to learn whether the findings have changed. It leaves out their ages and amounts. */
@@ -197,7 +170,7 @@ function pausedText({ count, items }: FindingList<PausedSchedule>, translate: Tr
   const names = items.map(({ namespace, name }) =>
     namespace === DEFAULT_NAMESPACE ? quoted(name) : translate("nameIn", { name: quoted(name), namespace }),
   );
-  return translate("paused", { names: listText(names, count, translate) });
+  return translate("paused", { count, names: listText(names, count, translate) });
 }
 
 function listText(shown: readonly string[], total: number, translate: Translate): string {

@@ -1,12 +1,13 @@
 /**
- * Describes the status of a cluster for people: the verdict, a table of the nodes, the store, the last
- * leader change and the alarms.
+ * Describes the status of a cluster for people, with the bad news first: the verdict, the alarms and warnings, a table
+ * of the nodes, the store and the last leader change. Counts of zero and empty namespaces are left out.
  */
+import { findingsTranslator } from "../../i18n/findings-messages.ts";
 import { formatBytes, formatSize, formatTime } from "../../i18n/format.ts";
 import type { Language } from "../../i18n/language.ts";
 import { type NumberFormat, SHORT_NUMBERS, WHOLE_NUMBERS } from "../../i18n/large-numbers.ts";
 import { translatorFor } from "../../i18n/messages.ts";
-import { alarmText, statusTranslator } from "../../i18n/status-messages.ts";
+import { statusTranslator } from "../../i18n/status-messages.ts";
 import { printable, tableLines, textWidth } from "../../i18n/text-width.ts";
 import { waitSentence } from "../../i18n/wait-sentence.ts";
 import { whySentence } from "../../i18n/why-sentence.ts";
@@ -17,13 +18,14 @@ import {
   latestAnswer,
   type MemberStatus,
 } from "../../lib/operations/operator/cluster-status.ts";
-import type { NodeStatus, StoreUsage } from "../../lib/operations/operator/node-status.ts";
-import { MEMORY_WARNING_PERCENT } from "../../lib/raft/ports/memory.ts";
-import { clustersById, conflictLines, expectedClusterLines, hasRival, otherClusterLines } from "./status-clusters.ts";
-import { endedAlarmLines, findingLines } from "./status-findings.ts";
-import { memberLines, verdictOf } from "./status-verdict.ts";
+import type { Alarm, NodeStatus, StoreUsage } from "../../lib/operations/operator/node-status.ts";
+import { clustersById, conflictLines, hasRival, otherClusterLines } from "./status-clusters.ts";
+import { endedAlarmLines } from "./status-findings.ts";
+import { memberLines, verdictLines } from "./status-verdict.ts";
+import { alarmsAbout, badNewsOf } from "./status-warnings.ts";
 
-const COLUMNS = ["node", "role", "term", "applied", "lag", "version", "disk", "state"] as const;
+const COLUMNS = ["node", "role", "term", "applied", "lag", "version", "log", "state"] as const;
+const COUNTS = ["keys", "leases", "holders", "schedules", "shards"] as const;
 /** `graft namespaces` shows the rest. */
 const NAMESPACES_MAX = 5;
 
@@ -38,10 +40,10 @@ export function statusLines(status: ClusterStatus, language: Language, columns =
 }
 
 function sectionsOf(status: ClusterStatus, language: Language, columns: number): string[][] {
-  const verdict = [verdictOf, otherClusterLines, memberLines].flatMap((linesOf) => linesOf(status, language));
+  const verdict = [verdictLines, otherClusterLines, memberLines].flatMap((linesOf) => linesOf(status, language));
   const { clusterId } = status;
   const id = clusterId === null ? [] : [statusTranslator(language)("clusterId", { clusterId })];
-  return [verdict, nodeTable(status.nodes, language, columns), [...id, ...notesOf(status, language)]];
+  return [verdict, nodeTable(status, language, columns), [...id, ...notesOf(status, language)]];
 }
 
 /** Describes all clusters alike, each with a table and notes of its own. */
@@ -52,34 +54,41 @@ function rivalSections(status: ClusterStatus, language: Language, columns: numbe
     const alone = judgeAlone(status, clusterId);
     if (alone.nodes.length === 0) return [];
     const heading = clusterId === null ? translate("clusters.none") : translate("clusters.heading", { clusterId });
-    const table = nodeTable(alone.nodes, language, columns);
-    return [heading, ...table, ...memberLines(alone, language), ...notesOf(alone, language)];
+    const news = [...badNewsOf(alone, language).lines, ...memberLines(alone, language)];
+    return [heading, ...news, ...nodeTable(alone, language, columns), ...notesOf(alone, language)];
   });
   return [conflictLines(status, language), ...sections];
 }
 
 /** Shortens terms and indexes only if the table is otherwise too wide. */
-function nodeTable(nodes: readonly MemberStatus[], language: Language, columns: number): string[] {
+function nodeTable(status: ClusterStatus, language: Language, columns: number): string[] {
+  const { nodes } = status;
   if (nodes.length === 0) return [];
   const header = COLUMNS.map((column) => statusTranslator(language)(`column.${column}`));
   const linesWith = (numbers: NumberFormat): string[] =>
-    tableLines([header, ...nodes.map((node) => cellsOf(node, language, numbers))]);
+    tableLines([header, ...nodes.map((node) => cellsOf(status, node, language, numbers))]);
   const whole = linesWith(WHOLE_NUMBERS);
   return whole.every((line) => textWidth(line) < columns) ? whole : linesWith(SHORT_NUMBERS);
 }
 
-function cellsOf(node: MemberStatus, language: Language, numbers: NumberFormat): string[] {
-  const { id, role, lag, version, problem, detail } = node;
+function cellsOf(status: ClusterStatus, node: MemberStatus, language: Language, numbers: NumberFormat): string[] {
+  const { id, role, lag, version, detail } = node;
   const term = node.term === null ? null : numbers.term(node.term);
   const appliedIndex = node.appliedIndex === null ? null : numbers.index(node.appliedIndex);
   const roleName = role && translatorFor(language)(role === "learner" ? "members.learner" : `role.${role}`);
-  const disk = detail?.report ? formatBytes(detail.report.logBytes) : null;
-  const state = statusTranslator(language)(`node.${problem ?? "ready"}`);
-  return [id, roleName, term, appliedIndex, lag, version, disk, state].map((cell) => printable(String(cell ?? "-")));
+  const log = detail?.report ? formatBytes(detail.report.logBytes) : null;
+  const state = statusTranslator(language)(`node.${node.problem ?? stateOfReady(alarmsAbout(status, id))}`);
+  return [id, roleName, term, appliedIndex, lag, version, log, state].map((cell) => printable(String(cell ?? "-")));
+}
+
+/** A node with an alarm may pass its probe, but the table must not suggest that all is well with it. */
+function stateOfReady(alarms: readonly Alarm[]): "ready" | "diskFull" | "alarm" {
+  if (alarms.some(({ type }) => type === "diskFull")) return "diskFull";
+  return alarms.length > 0 ? "alarm" : "ready";
 }
 
 function notesOf(status: ClusterStatus, language: Language): string[] {
-  const { alarms, lastLeaderChange: why } = status;
+  const { lastLeaderChange: why } = status;
   const nodes = status.nodes.filter((node) => node.detail === null || !isNonMember(node));
   const translate = statusTranslator(language);
   const notes = waitNotes(status, language);
@@ -92,7 +101,8 @@ function notesOf(status: ClusterStatus, language: Language): string[] {
     );
   for (const { id, detail } of nodes) {
     const subject = detail?.namespaces.refusedSubject;
-    if (subject) notes.push(translate("namespacesRefused", { node: id, subject }));
+    const hasAlarm = alarmsAbout(status, id).some(({ type }) => type === "permissions");
+    if (subject && !hasAlarm) notes.push(translate("namespacesRefused", { node: id, subject }));
   }
   if (why !== null)
     notes.push(
@@ -101,9 +111,8 @@ function notesOf(status: ClusterStatus, language: Language): string[] {
     );
   const limited = nodes.filter(({ detail, problem }) => detail === null && problem !== "down");
   if (limited.length > 0) notes.push(translate("limited", { nodes: limited.map(({ id }) => id).join(", ") }));
-  notes.push(...expectedClusterLines(status, language));
-  notes.push(...nodes.flatMap((node) => memoryWarning(node, language) ?? []), ...findingLines(status, language));
-  return [...notes, ...alarms.map((alarm) => translate("alarm", { text: alarmText(alarm, language) }))];
+  if (status.application?.areClientsUnknown) notes.push(findingsTranslator(language)("clientsUnknown"));
+  return notes;
 }
 
 function waitNotes({ cluster, nodes }: ClusterStatus, language: Language): string[] {
@@ -114,19 +123,32 @@ function waitNotes({ cluster, nodes }: ClusterStatus, language: Language): strin
   });
 }
 
+const isUsed = ({ keys, leases, holders }: StoreUsage): boolean => keys + leases + holders > 0;
+
 function storeNotes({ store, namespaces }: NodeStatus, language: Language): string[] {
   const translate = statusTranslator(language);
   const usageText = (usage: StoreUsage): string => {
-    const values = { ...usage, size: formatSize(usage.bytes), quota: formatSize(usage.quotaBytes) };
-    return translate(usage.quotaBytes === 0 ? "usageWithoutQuota" : "usage", values);
+    const sizes = { size: formatSize(usage.bytes), quota: formatSize(usage.quotaBytes) };
+    const size = translate(usage.quotaBytes === 0 ? "usage.size" : "usage.sizeOfQuota", sizes);
+    return [size, ...countTexts(usage, language)].join(translate("count.separator"));
   };
-  if (namespaces.count === 1) return [translate("store", { usage: usageText(store) })];
-  const shown = namespaces.fullest.slice(0, NAMESPACES_MAX);
-  const count = namespaces.count - shown.length;
-  return [
-    ...shown.map((usage) => translate("namespace", { namespace: usage.name, usage: usageText(usage) })),
-    ...(count > 0 ? [translate("moreNamespaces", { count })] : []),
-  ];
+  const { count, fullest } = namespaces;
+  if (count === 1) return [isUsed(store) ? translate("store", { usage: usageText(store) }) : translate("storeEmpty")];
+  const used = fullest.filter(isUsed);
+  const shown = used.slice(0, NAMESPACES_MAX);
+  const lines = shown.map((usage) => translate("namespace", { namespace: usage.name, usage: usageText(usage) }));
+  // A node reports only its fullest namespaces, so nothing is known of the others.
+  if (shown.length < used.length || fullest.length < count)
+    return [...lines, translate("moreNamespaces", { count: count - shown.length })];
+  return lines.length > 0 ? lines : [translate("storeEmpty")];
+}
+
+/** Returns a text such as "keys 3" for each of the counts that is not zero. */
+function countTexts(counts: Partial<Record<(typeof COUNTS)[number], number>>, language: Language): string[] {
+  return COUNTS.flatMap((kind) => {
+    const count = counts[kind] ?? 0;
+    return count > 0 ? statusTranslator(language)(`count.${kind}`, { count }) : [];
+  });
 }
 
 /** Each node must have left its commands behind before the handlers may change, so all of them are asked. */
@@ -135,30 +157,12 @@ function machineNotes(latest: NodeStatus, nodes: readonly MemberStatus[], langua
   const logs = nodes.flatMap(({ detail }) => detail?.machine?.logs ?? []);
   const bytes = latest.machine?.bytes ?? null;
   const size = bytes === null ? [] : [translate("machine", { size: formatSize(bytes) })];
-  if (logs.includes("commands")) return [...size, translate("machine.commands")];
-  return logs.length > 0 && !logs.includes("outcomes") ? [translate("machine.waits")] : size;
+  return logs.includes("commands") ? [...size, translate("machine.commands")] : size;
 }
 
 function jobNotes({ jobs }: ClusterStatus, language: Language): string[] {
   const translate = statusTranslator(language);
   if (jobs === null) return [translate("jobsUnknown")];
-  return jobs === undefined || jobs.schedules + jobs.shards === 0 ? [] : [translate("jobs", jobs)];
-}
-
-/** Whether the node is near the memory alarm, or beyond it. */
-export const isShortOfMemory = ({ detail }: MemberStatus): boolean =>
-  (detail?.memory?.budgetPercent ?? 0) >= MEMORY_WARNING_PERCENT;
-
-function memoryWarning(member: MemberStatus, language: Language): string | null {
-  const memory = member.detail?.memory;
-  if (memory === undefined || !isShortOfMemory(member)) return null;
-  const translate = statusTranslator(language);
-  return translate("memory.warning", {
-    node: member.id,
-    percent: memory.budgetPercent,
-    heap: formatSize(memory.heapBytes),
-    heapLimit: formatSize(memory.heapLimitBytes),
-    resident: formatSize(memory.residentBytes),
-    residentLimit: formatSize(memory.residentLimitBytes),
-  });
+  const counts = countTexts(jobs ?? {}, language);
+  return counts.length === 0 ? [] : [translate("jobs", { counts: counts.join(translate("count.separator")) })];
 }

@@ -9,11 +9,27 @@ import {
   unreachedLeader,
   votersOutAtLastQuorum,
 } from "../../lib/operations/operator/findings.ts";
+import { badNewsOf } from "./status-warnings.ts";
 
-const LACKS = ["down", "dataLost", "cannotStore"] as const;
+/** A voter whose disk is full or hangs is named by its alarm. */
+const LOSSES = ["down", "dataLost"] as const;
+
+/** Returns the first line, which also counts the alarms and warnings, then those, and then what to do. */
+export function verdictLines(status: ClusterStatus, language: Language): string[] {
+  const translate = statusTranslator(language);
+  const { lines, counts } = badNewsOf(status, language);
+  const [verdict = "", ...advice] = verdictOf(status, language);
+  if (counts === null) return [verdict, ...advice];
+  const { cluster, state, leader, term } = status;
+  const first =
+    state === "healthy"
+      ? translate("state.healthyWith", { cluster, counts, leader: leader ?? "", term: term ?? "" })
+      : translate("state.withCounts", { verdict, counts });
+  return [first, ...lines, ...advice];
+}
 
 /** If nothing can be committed, the verdict also names the missing voters and the way out. */
-export function verdictOf(status: ClusterStatus, language: Language): string[] {
+function verdictOf(status: ClusterStatus, language: Language): string[] {
   const { cluster, state, leader, term, missingQuorum } = status;
   const translate = statusTranslator(language);
   const joiners = joinersAlone(status);
@@ -32,14 +48,16 @@ export function verdictOf(status: ClusterStatus, language: Language): string[] {
   }
   if (missingQuorum === undefined) return [translate(`state.${state}`, values)];
   if (unreachedFollowers(status).length > 0 && hasWorkingQuorum(status)) return [translate("state.degraded", values)];
-  const lacks = LACKS.filter((lack) => missingQuorum[lack].length > 0);
-  const lines = lacks.map((lack) => translate(`missing.${lack}`, { nodes: missingQuorum[lack].join(", ") }));
+  const losses = LOSSES.filter((loss) => missingQuorum[loss].length > 0);
+  const lines = losses.map((loss) => translate(`missing.${loss}`, { nodes: missingQuorum[loss].join(", ") }));
   if (missingQuorum.stalled.length > 0)
     return [translate("missing.stalled", { cluster, nodes: missingQuorum.stalled.join(", ") }), ...lines];
-  if (missingQuorum.isChangeStuck)
-    return [translate("missing.stuckChange", values), ...lines, translate("missing.stuckChangeAdvice")];
-  const verdict = lacks.every((lack) => lack === "down") ? "state.noQuorum" : "missing.majority";
-  return [translate(verdict, values), ...lines, translate("missing.majorityAdvice")];
+  const { isChangeStuck, dataLost, cannotStore } = missingQuorum;
+  // A rescue can lose writes, and is never needed while every voter answers with its data.
+  if (losses.length > 0) lines.push(translate(isChangeStuck ? "missing.stuckChangeAdvice" : "missing.majorityAdvice"));
+  if (isChangeStuck) return [translate("missing.stuckChange", values), ...lines];
+  const areAllDown = dataLost.length === 0 && cannotStore.length === 0;
+  return [translate(areAllDown ? "state.noQuorum" : "missing.majority", values), ...lines];
 }
 
 /** Returns the ids of the nodes that answer if they all only join, so that no cluster will form. */

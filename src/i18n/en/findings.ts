@@ -27,7 +27,11 @@ export const FINDINGS_EN = {
   "expired.keys": "{count} ephemeral {count|key|keys}",
   "more.expiredLeases": "At least {count} more such {count|lease has|leases have} expired in the last ten minutes.",
 
-  paused: "Paused schedules: {names}",
+  "jobs.failed": "the last run of {count} {count|schedule|schedules} has failed. graft schedules shows more.",
+  "jobs.overdue": "{count} {count|schedule is|schedules are} overdue. graft schedules shows more.",
+  "jobs.unserved": "{count} {count|shard has|shards have} no owner. graft shards shows more.",
+  "jobs.failing": "the work of {count} {count|shard|shards} is failing. graft shards shows more.",
+  paused: "{count} {count|schedule is|schedules are} paused: {names}",
   future:
     'the last run of the schedule {name} was for {due}, which is {time} in the future, and no tick runs until then. Compare the clock of its replica {runner} with those of the nodes, and see "A job did not run" in docs/troubleshooting.md.',
   "more.futureRuns":
@@ -37,7 +41,9 @@ export const FINDINGS_EN = {
   "more.overruns":
     "The runs of {count} more {count|schedule outlast its interval|schedules outlast their intervals}. graft schedules shows the runs.",
 
-  cpu: "{node} is short of CPU: its event loop was held up for {percent}% of the last {time}. Give it more CPU. If it has CPU to spare, look for a slow state machine.",
+  cpu: "{nodes} {count|is|are} short of CPU: {count|its event loop was|their event loops were} held up for {percents} of the last {time}. Give {count|it|them} more CPU. If there is CPU to spare, look for a slow state machine.",
+  "cpu.besideHandler":
+    "{nodes} {count|is|are} also short of CPU: {count|it|they} waited for a core for {percents} of the last {time}, which slows every handler down. Give {count|it|them} more CPU.",
   slowHandler:
     "the event loop of {node} was held up for {percent}% of the last {time}, mostly by {handler}. Every other call waits for that handler, so make it faster.",
 

@@ -9,6 +9,8 @@ export const STATUS_EN = {
     "this user may not ask for the status. The operator's user publishes to graft.{cluster}.operator.> and subscribes to graft-operator.{cluster}.>; see examples/nats-server.conf.",
 
   "state.healthy": "The cluster {cluster} is healthy. {leader} leads term {term}.",
+  "state.healthyWith": "The cluster {cluster} is healthy, with {counts}. {leader} leads term {term}.",
+  "state.withCounts": "{verdict} The nodes report {counts}.",
   "state.degraded":
     "The cluster {cluster} has a leader and a majority, but needs attention. {leader} leads term {term}.",
   "state.noLeader": "The cluster {cluster} has no leader, although a majority of its voters answers.",
@@ -33,7 +35,6 @@ export const STATUS_EN = {
     'In the cluster {cluster}, a change of members and all writes wait for a slow or hung disk on {nodes}. If that lasts, see "A change of members is stuck" in docs/recovery.md.',
   "missing.down": "No answer: {nodes}. Start each on its own data folder.",
   "missing.dataLost": "Running without the member's data folder, and so unable to vote: {nodes}. Put each folder back.",
-  "missing.cannotStore": "Full or hung disk: {nodes}. Free some space, or repair the volume.",
   "missing.majorityAdvice":
     'If a majority is lost for good, use graft rescue: see "Rescue from a survivor" in docs/recovery.md.',
   "missing.stuckChangeAdvice":
@@ -70,9 +71,9 @@ export const STATUS_EN = {
   "clusters.none": "In no cluster yet:",
 
   "expected.lost":
-    'WARNING: for {time}, clients have been asking for another cluster of this name, with the id {expected}. This cluster refuses them, and does not have the data of that one. It may have been formed anew on empty folders. Find the old data folders or a backup before you restart those clients: see "The cluster was formed anew" in docs/recovery.md.',
+    'for {time}, clients have been asking for another cluster of this name, with the id {expected}. This cluster refuses them, and does not have the data of that one. It may have been formed anew on empty folders. Find the old data folders or a backup before you restart those clients: see "The cluster was formed anew" in docs/recovery.md.',
   "expected.replaced":
-    "WARNING: for {time}, clients have been asking for the cluster {expected}, and are refused. This cluster was restored or rescued, and replaces that one unless it is a stray copy. Restart those clients, and correct their clusterId if they have one.",
+    "for {time}, clients have been asking for the cluster {expected}, and are refused. This cluster was restored or rescued, and replaces that one unless it is a stray copy. Restart those clients, and correct their clusterId if they have one.",
 
   "stranger.cluster":
     "Left over from another cluster of this name ({otherId}), which has no quorum: {nodes}. Stop each such process, keep it from starting again, and keep its data folder. Members with the same ids must keep running. But first make sure that the cluster below is not the stray, beside a real one whose other voters are down.",
@@ -85,10 +86,12 @@ export const STATUS_EN = {
   "column.applied": "applied",
   "column.lag": "lag",
   "column.version": "version",
-  "column.disk": "disk",
+  "column.log": "log",
   "column.state": "state",
 
   "node.ready": "ready",
+  "node.alarm": "ready, with an alarm",
+  "node.diskFull": "its disk is full",
   "node.down": "no answer",
   "node.otherCluster": "in another cluster of this name",
   "node.starting": "starting",
@@ -107,22 +110,34 @@ export const STATUS_EN = {
   waits: "{node}: {wait}",
   clusterId: "Cluster id: {clusterId}",
   store: "Store: {usage}",
+  storeEmpty: "Store: empty",
   machine: "State machine: {size}",
   "machine.commands":
     "The state machine logs commands, and a restart runs them again. Keep its handlers unchanged and deterministic until the upgrade is finished and this note is gone.",
-  "machine.waits": "The state machine starts once every member runs with it (--state-machine FILE).",
+  "machine.waits": "the state machine starts once every member runs with it (--state-machine FILE).",
   namespace: "Namespace {namespace}: {usage}",
   moreLines: "{count} more lines do not fit. graft status without --watch shows them.",
   moreNamespaces: "graft namespaces shows {count} more.",
   namespacesRefused:
     "Namespaces do not work: NATS does not let {node} subscribe to {subject}. graft nats-config prints the permissions that they need.",
-  usage: "size {size} of {quota}, keys {keys}, leases {leases}, locks held {holders}",
-  usageWithoutQuota: "size {size}, keys {keys}, leases {leases}, locks held {holders}",
-  jobs: "Jobs: schedules {schedules} ({failed} failed, {overdue} overdue, {paused} paused), shards {shards} ({unserved} unserved, {failing} failing)",
+  "usage.size": "size {size}",
+  "usage.sizeOfQuota": "size {size} of {quota}",
+  "count.keys": "keys {count}",
+  "count.leases": "leases {count}",
+  "count.holders": "locks held {count}",
+  "count.schedules": "schedules {count}",
+  "count.shards": "shards {count}",
+  "count.separator": ", ",
+  "count.alarms": "{count} {count|alarm|alarms}",
+  "count.warnings": "{count} {count|warning|warnings}",
+  "count.and": " and ",
+  jobs: "Jobs: {counts}",
   jobsUnknown: "Jobs: unknown. The node that was asked did not answer in time.",
   lastChange: "Last leader change: {time}, {why}",
-  "memory.warning":
-    "WARNING: {node} uses {percent}% of its memory budget (heap {heap} of {heapLimit}, resident {resident} of {residentLimit}). At 100% the store refuses to grow.",
+  "memory.use":
+    "{node} uses {percent}% of its memory budget (heap {heap} of {heapLimit}, resident {resident} of {residentLimit}).",
+  "memory.warning": "{use} At 100% the store refuses to grow.",
+  "memory.alarm": "{text} {use}",
   alarm: "ALARM: {text}",
   "alarm.diskFull": "the disk of {node} is full. Free some space there.",
   "alarm.diskSlow":

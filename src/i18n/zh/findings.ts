@@ -26,7 +26,11 @@ export const FINDINGS_ZH = {
   "expired.keys": "{count} 个临时键",
   "more.expiredLeases": "最近十分钟内，至少还有 {count} 个这样的租约过期。",
 
-  paused: "已暂停的定时任务：{names}",
+  "jobs.failed": "有 {count} 个定时任务的上次运行失败了，可用 graft schedules 查看详情。",
+  "jobs.overdue": "有 {count} 个定时任务已逾期，可用 graft schedules 查看详情。",
+  "jobs.unserved": "有 {count} 个分片无人处理，可用 graft shards 查看详情。",
+  "jobs.failing": "有 {count} 个分片处理出错，可用 graft shards 查看详情。",
+  paused: "有 {count} 个定时任务已暂停：{names}",
   future:
     "定时任务 {name} 上次运行的计划时间是 {due}，比现在晚 {time}，在此之前它不会再按计划运行。请比较运行它的实例 {runner} 与各节点的时钟，并查看 docs/zh/troubleshooting.md 的“任务没有运行”。",
   "more.futureRuns": "另有 {count} 个定时任务上次运行的时间在未来，可用 graft schedules 查看。",
@@ -34,7 +38,9 @@ export const FINDINGS_ZH = {
     "定时任务 {name} 的运行耗时超过了运行间隔：上一次用了 {time}。它累计已跳过 {count} 个触发点（暂停和停机期间跳过的也计算在内）。请缩短任务耗时，或加大间隔。",
   "more.overruns": "另有 {count} 个定时任务的运行耗时超过了运行间隔，可用 graft schedules 查看运行情况。",
 
-  cpu: "{node} 的 CPU 不足：最近 {time} 内，它的事件循环有 {percent}% 的时间被耽搁。请给它更多 CPU；如果 CPU 尚有富余，请检查状态机是否太慢。",
+  cpu: "{nodes} 的 CPU 不足：最近 {time} 内，事件循环有 {percents} 的时间被耽搁。请增加 CPU；如果 CPU 尚有富余，请检查状态机是否太慢。",
+  "cpu.besideHandler":
+    "{nodes} 的 CPU 也不足：最近 {time} 内有 {percents} 的时间在等待 CPU，所有处理函数都会因此变慢。请增加 CPU。",
   slowHandler:
     "最近 {time} 内，{node} 的事件循环有 {percent}% 的时间被耽搁，主要是因为{handler}。其他调用都要等待这个处理函数，请让它更快。",
 

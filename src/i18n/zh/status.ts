@@ -9,6 +9,8 @@ export const STATUS_ZH = {
     "该用户无权查询状态。运维用户需要能发布到 graft.{cluster}.operator.>，并订阅 graft-operator.{cluster}.>；参见 examples/nats-server.conf。",
 
   "state.healthy": "集群 {cluster} 健康。{leader} 是任期 {term} 的领导者。",
+  "state.healthyWith": "集群 {cluster} 健康，但有 {counts}。{leader} 是任期 {term} 的领导者。",
+  "state.withCounts": "{verdict}节点报告了 {counts}。",
   "state.degraded": "集群 {cluster} 有领导者，多数派也在线，但有问题需要处理。{leader} 是任期 {term} 的领导者。",
   "state.noLeader": "集群 {cluster} 的多数投票成员有应答，但没有领导者。",
   "state.noQuorum": "集群 {cluster} 失去了多数派：应答的投票成员太少，无法接受写入。",
@@ -29,7 +31,6 @@ export const STATUS_ZH = {
     "集群 {cluster} 的成员变更和所有写入都在等待 {nodes} 上缓慢或卡死的磁盘。如果一直如此，请看 docs/zh/recovery.md 的“成员变更卡住了”。",
   "missing.down": "没有应答：{nodes}。请用各自原来的数据目录启动。",
   "missing.dataLost": "正在运行，但没有该成员原来的数据目录，因此不能投票：{nodes}。请放回原来的目录。",
-  "missing.cannotStore": "磁盘已满或卡死：{nodes}。请释放空间或修复存储卷。",
   "missing.majorityAdvice": "如果多数派已永久丢失，请使用 graft rescue，见 docs/zh/recovery.md 的“用幸存节点抢救”。",
   "missing.stuckChangeAdvice": "如果无法做到，请使用 graft rescue，见 docs/zh/recovery.md 的“成员变更卡住了”。",
 
@@ -62,9 +63,9 @@ export const STATUS_ZH = {
   "clusters.none": "尚未加入任何集群：",
 
   "expected.lost":
-    "注意：有客户端一直在请求另一个同名集群（ID 为 {expected}），已持续 {time}。本集群拒绝了这些请求，也没有那个集群的数据，可能是在空目录上重新组建的。请先找到原来的数据目录或备份，再重启这些客户端，参见 docs/zh/recovery.md 的“集群被重新组建”。",
+    "有客户端一直在请求另一个同名集群（ID 为 {expected}），已持续 {time}。本集群拒绝了这些请求，也没有那个集群的数据，可能是在空目录上重新组建的。请先找到原来的数据目录或备份，再重启这些客户端，参见 docs/zh/recovery.md 的“集群被重新组建”。",
   "expected.replaced":
-    "注意：有客户端一直在请求集群 {expected} 并遭到拒绝，已持续 {time}。本集群是恢复或抢救出来的，只要不是误启动的副本，就取代了那个集群。请重启这些客户端；若指定了 clusterId，请一并更正。",
+    "有客户端一直在请求集群 {expected} 并遭到拒绝，已持续 {time}。本集群是恢复或抢救出来的，只要不是误启动的副本，就取代了那个集群。请重启这些客户端；若指定了 clusterId，请一并更正。",
 
   "stranger.cluster":
     "以下节点是另一个同名集群（{otherId}）遗留的，该集群已没有多数派：{nodes}。请停止这些进程，防止它们再次启动，并保留其数据目录。id 相同的成员应继续运行。但请先排除另一种情况：下面的集群才是误入的，而真正的集群只是其他投票成员宕机了。",
@@ -77,10 +78,12 @@ export const STATUS_ZH = {
   "column.applied": "已应用",
   "column.lag": "落后",
   "column.version": "版本",
-  "column.disk": "磁盘",
+  "column.log": "日志",
   "column.state": "状态",
 
   "node.ready": "就绪",
+  "node.alarm": "就绪，但有告警",
+  "node.diskFull": "磁盘已满",
   "node.down": "无应答",
   "node.otherCluster": "属于另一个同名集群",
   "node.starting": "正在启动",
@@ -98,6 +101,7 @@ export const STATUS_ZH = {
   waits: "{node}：{wait}",
   clusterId: "集群 ID：{clusterId}",
   store: "存储：{usage}",
+  storeEmpty: "存储：没有数据",
   machine: "状态机：{size}",
   "machine.commands":
     "状态机在日志中记录的是命令，重启时会重新执行。在升级完成、本提示消失之前，请不要修改处理函数，并保持其确定性。",
@@ -106,13 +110,24 @@ export const STATUS_ZH = {
   moreLines: "还有 {count} 行显示不下，可用不带 --watch 的 graft status 查看。",
   moreNamespaces: "其余 {count} 个可用 graft namespaces 查看。",
   namespacesRefused: "命名空间不可用：NATS 不允许 {node} 订阅 {subject}。所需权限可用 graft nats-config 生成。",
-  usage: "大小 {size}，配额 {quota}，键 {keys} 个，租约 {leases} 个，已持有的锁 {holders} 个",
-  usageWithoutQuota: "大小 {size}，键 {keys} 个，租约 {leases} 个，已持有的锁 {holders} 个",
-  jobs: "任务：定时任务 {schedules} 个（失败 {failed}，逾期 {overdue}，暂停 {paused}），分片 {shards} 个（无人处理 {unserved}，出错 {failing}）",
+  "usage.size": "大小 {size}",
+  "usage.sizeOfQuota": "大小 {size}，配额 {quota}",
+  "count.keys": "键 {count} 个",
+  "count.leases": "租约 {count} 个",
+  "count.holders": "已持有的锁 {count} 个",
+  "count.schedules": "定时任务 {count} 个",
+  "count.shards": "分片 {count} 个",
+  "count.separator": "，",
+  "count.alarms": "{count} 条告警",
+  "count.warnings": "{count} 条注意事项",
+  "count.and": "和 ",
+  jobs: "任务：{counts}",
   jobsUnknown: "任务：未知。被询问的节点未能及时应答。",
   lastChange: "最近一次领导者变更：{time}，{why}",
-  "memory.warning":
-    "注意：{node} 已用掉内存预算的 {percent}%（堆 {heap}，上限 {heapLimit}；常驻内存 {resident}，上限 {residentLimit}）。达到 100% 时，存储将拒绝增长。",
+  "memory.use":
+    "{node} 已用掉内存预算的 {percent}%（堆 {heap}，上限 {heapLimit}；常驻内存 {resident}，上限 {residentLimit}）。",
+  "memory.warning": "{use}达到 100% 时，存储将拒绝增长。",
+  "memory.alarm": "{text}{use}",
   alarm: "告警：{text}",
   "alarm.diskFull": "{node} 的磁盘已满。请释放该节点的磁盘空间。",
   "alarm.diskSlow":

@@ -14,8 +14,11 @@ const HEALTHY = judged(["n1", "n2", "n3"].map((id) => statusOf(id)));
 const withFindings = (application: ApplicationFindings): ClusterStatus => ({ ...HEALTHY, application });
 const one = <Item>(item: Item) => ({ count: 1, items: [item] });
 
+/** Returns the lines after the first that a cluster without any trouble does not have. */
 const addedLines = (status: ClusterStatus, language: "en" | "zh" = "en"): string[] =>
-  statusLines(status, language).slice(statusLines(HEALTHY, language).length);
+  statusLines(status, language)
+    .slice(1)
+    .filter((line) => !statusLines({ ...HEALTHY, clusterId: status.clusterId }, language).includes(line));
 
 const WAIT: LongWait = {
   namespace: "default",
@@ -84,8 +87,8 @@ test.each<[string, ApplicationFindings, string, RegExp]>([
         ],
       },
     },
-    'Paused schedules: "report", "sync" (namespace shop) and 5 more',
-    /已暂停的定时任务："report"、"sync"（命名空间 shop），另有 5 个/,
+    'WARNING: 7 schedules are paused: "report", "sync" (namespace shop) and 5 more',
+    /7 个定时任务已暂停："report"、"sync"（命名空间 shop），另有 5 个/,
   ],
   [
     "a run in the future",

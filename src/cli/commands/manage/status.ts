@@ -25,7 +25,8 @@ import { failureFields } from "../../terminal/json-lines.ts";
 import { Screen, terminalSize } from "../../terminal/screen.ts";
 import { expectedClustersOf } from "../../terminal/status-clusters.ts";
 import { essenceOfFindings } from "../../terminal/status-findings.ts";
-import { isShortOfMemory, statusLines } from "../../terminal/status-lines.ts";
+import { statusLines } from "../../terminal/status-lines.ts";
+import { isShortOfMemory } from "../../terminal/status-warnings.ts";
 import { StopSignals } from "../../terminal/stop-signals.ts";
 
 export interface StatusSettings extends ClusterTarget {
@@ -168,7 +169,7 @@ async function nextRound(run: CommandRun, source: StatusSource): Promise<Round> 
       expectedClustersOf(status).map(({ clusterId }) => clusterId),
       cutOffMembers(status),
       unreachedFollowers(status),
-      nodes.map(isShortOfMemory),
+      nodes.map(({ detail }) => isShortOfMemory(detail?.memory)),
       nodes.map(({ detail }) => detail?.waitingFor),
       nodes.map(({ detail }) => detail?.machine?.logs),
       nodes.map(({ detail }) => detail?.namespaces.refusedSubject),

@@ -31,17 +31,17 @@ test("the table shows every member, and the exit code is 3 unless the cluster is
   const { fake, exitCode } = start({}, DEGRADED);
   expect(await exitCode).toBe(3);
   expect(fake.stdout.text.split("\n")).toEqual([
-    "The cluster graft has a leader and a majority, but needs attention. n1 leads term 2.",
+    "The cluster graft has a leader and a majority, but needs attention. n1 leads term 2. The nodes report 1 alarm.",
+    "ALARM: the disk of n2 is slow, or the node is short of CPU: a sync has taken 200 ms. If its event loop is late too (graft_event_loop_delay_seconds), give it more CPU. Otherwise check whether its volume is throttled or shared.",
     "One more failure would stop the writes, because n3 is out. Bring it back before you stop or replace another node.",
     "",
-    "node  role      term  applied  lag  version  disk  state",
+    "node  role      term  applied  lag  version  log   state",
     "n1    leader    2     10       0    0.2.0    2.0K  ready",
-    "n2    follower  2     7        3    0.2.0    2.0K  ready",
+    "n2    follower  2     7        3    0.2.0    2.0K  ready, with an alarm",
     "n3    -         -     -        -    -        -     no answer",
     "",
     `Cluster id: ${DEGRADED.clusterId}`,
     "Store: size 900B of 1GiB, keys 3, leases 1, locks held 2",
-    "ALARM: the disk of n2 is slow, or the node is short of CPU: a sync has taken 200 ms. If its event loop is late too (graft_event_loop_delay_seconds), give it more CPU. Otherwise check whether its volume is throttled or shared.",
     "",
   ]);
   expect(await start({}, healthyAt(10)).exitCode).toBe(0);
@@ -68,8 +68,9 @@ test("with one node dead and another's disk full, status reports that the cluste
   const full = statusOf("n2", {}, { alarms: [{ type: "diskFull", node: "n2", message: "", values: {} }] });
   const { fake, exitCode } = start({}, judged([statusOf("n1"), full]));
   expect(await exitCode).toBe(3);
-  expect(fake.stdout.text).toMatch(/^The cluster graft cannot accept writes.*\nNo answer: n3.*\nFull or hung disk: n2/);
-  expect(fake.stdout.text).toContain("ALARM: the disk of n2 is full. Free some space there.");
+  expect(fake.stdout.text).toMatch(
+    /^The cluster graft cannot accept writes.*\nALARM: the disk of n2 is full.*\nNo answer: n3/,
+  );
 });
 
 const memoryAt = (budgetPercent: number) => ({
@@ -102,7 +103,7 @@ test("the Chinese table is aligned, and text from a node cannot move the cursor"
   const { fake, exitCode } = start({ args: ["--lang", "zh"] }, judged([statusOf("n1", {}, { version: "\x1b[2J" })]));
   await exitCode;
   expect(fake.stdout.text).toContain(
-    "节点  角色    任期  已应用  落后  版本     磁盘  状态\nn1    领导者  2     10      0     \\x1b[2J  2.0K  就绪\n",
+    "节点  角色    任期  已应用  落后  版本     日志  状态\nn1    领导者  2     10      0     \\x1b[2J  2.0K  就绪\n",
   );
 });
 
@@ -140,7 +141,7 @@ test("status --watch on a terminal breaks lines between words, and at exit shows
   const terminal = new FakeTerminal(30);
   terminal.write(fake.stdout.take());
   expect(terminal.text()).toContain("The cluster graft has a\nleader and a majority, but\n");
-  expect(terminal.text().replaceAll("\n", " ")).toMatch(/ALARM: .* throttled or shared\.$/);
+  expect(terminal.text().replaceAll("\n", " ")).toMatch(/ALARM: .* throttled or shared\. One more/);
   await fake.advance(1000);
   fake.stdout.take();
   fake.signal("SIGINT");
@@ -156,7 +157,7 @@ test.each([
   const { fake } = start({ args: ["--watch", "--lang", language], terminal: { columns: 100, rows: 7 } }, slow);
   await fake.settle();
   expect(fake.stdout.text.trimEnd().split("\n").slice(4, 6)).toEqual([
-    expect.stringMatching(/^n1 /),
+    expect.stringMatching(/^(node|节点) /),
     expect.stringContaining(note),
   ]);
 });

@@ -14,11 +14,6 @@ const changing = [statusOf("n1", JOINT), statusOf("n2", JOINT)];
 
 test.each([
   ["a change needs a dead node", changing, { isChangeStuck: true, down: ["n3"] }],
-  [
-    "a change needs a full disk",
-    [...changing, withAlarm("n3", "diskFull")],
-    { isChangeStuck: true, cannotStore: ["n3"] },
-  ],
   ["two folders are lost", [statusOf("n1"), empty("n2"), empty("n3")], { dataLost: ["n2", "n3"] }],
   [
     "a node is dead and a disk hangs",
@@ -63,4 +58,23 @@ test("the status reports a membership change that waits for a very slow disk, bu
   const text = statusLines(status, "en").join("\n");
   expect(text).toMatch(/wait for a slow or hung disk on n3.*recovery.md/);
   expect(text).not.toMatch(/rescue|cannot accept/);
+});
+
+test.each([
+  ["a change needs a full disk", [...changing, withAlarm("n3", "diskFull")], ["n3"], true],
+  [
+    "two disks are full",
+    [statusOf("n1"), withAlarm("n2", "diskFull"), withAlarm("n3", "diskFull")],
+    ["n2", "n3"],
+    false,
+  ],
+  ["two disks hang", [statusOf("n1"), withAlarm("n2", "diskHung"), withAlarm("n3", "diskHung")], ["n2", "n3"], false],
+])("when %s and all voters answer, the status names each disk once and offers no rescue", (_, all, ids, isStuck) => {
+  const status = judged(all);
+  expect(status.missingQuorum).toMatchObject({ cannotStore: ids, isChangeStuck: isStuck });
+  expect(statusLines(status, "en")[0]).toContain("cannot accept writes: ");
+  for (const language of ["en", "zh"] as const) {
+    const [, ...news] = statusLines(status, language).join("\n").split("\n\n")[0].split("\n");
+    expect(news).toEqual(ids.map((id) => expect.stringMatching(new RegExp(`^(ALARM|告警)(?!.*rescue).*${id}`))));
+  }
 });

@@ -117,14 +117,14 @@ describe("when a stray node leads a cluster of its own beside a healthy cluster,
       expect.stringMatching(/accepted writes and granted the same locks.*keep their data folders/),
       "",
       "Cluster 11:",
-      "node role term applied lag version disk state",
+      "node role term applied lag version log state",
       "n1 leader 2 10 0 0.2.0 2.0K ready",
       "n2 follower 2 10 0 0.2.0 2.0K ready",
       "n3 follower 2 10 0 0.2.0 2.0K ready",
       expect.stringMatching(/^Store: /),
       "",
       "Cluster 22:",
-      "node role term applied lag version disk state",
+      "node role term applied lag version log state",
       `n1 leader ${term} 10 0 0.2.0 2.0K ready`,
       expect.stringMatching(/^Store: /),
     ]);
@@ -135,7 +135,7 @@ describe("when a stray node leads a cluster of its own beside a healthy cluster,
     const joiner = statusOf("n4", {}, { report: null, notReady: "forming" });
     const text = textOf(judged([strayOf(9), n1, statusOf("n2", {}, { alarms }), joiner]));
     const [, first, second, rest] = text.split("\n\n");
-    expect(first).toMatch(/^Cluster 11:.*n3 .*no answer.*ALARM: the disk of n2/s);
+    expect(first).toMatch(/^Cluster 11:\nALARM: the disk of n2.*n3 .*no answer/s);
     expect(second).not.toMatch(/no answer|ALARM/);
     expect(rest).toMatch(/^In no cluster yet:.*n4 .*waiting to form or join/s);
   });
