@@ -20,8 +20,6 @@ import { GREEDY_PROCESS, serveGreedy } from "./systems/neighbours/greedy-process
 import { NEIGHBOURS_TURN, serveNeighboursTurn } from "./systems/neighbours/turn.ts";
 import { neighbours } from "./systems/neighbours.ts";
 import { commit } from "./throughput/commit.ts";
-import { endurance } from "./throughput/endurance.ts";
-import { serve } from "./throughput/endurance-cluster.ts";
 import { GROWTH, serveGrowth } from "./throughput/growth.ts";
 import { scale } from "./throughput/scale.ts";
 import { SCALE_CLUSTER, serveScale } from "./throughput/scale-cluster.ts";
@@ -35,7 +33,6 @@ export const BENCHES: Benches = {
   coordination,
   figure16,
   scale,
-  endurance,
   deployed,
   neighbours,
   degraded,
@@ -45,7 +42,6 @@ export const BENCHES: Benches = {
 /** The subprocesses that benchmarks start with `bench.js NAME JSON`. */
 export const BENCH_PROCESSES: Readonly<Record<string, (args: readonly string[]) => Promise<void>>> = {
   "own-node": ([json = "{}"]) => runOwnNode(JSON.parse(json)),
-  "endurance-cluster": ([json = "{}"]) => serve(JSON.parse(json)),
   [SCALE_CLUSTER]: ([json = "{}"]) => serveScale(JSON.parse(json)),
   [DEPLOYED_TURN]: ([json = "{}"]) => serveTurn(JSON.parse(json)),
   [NEIGHBOURS_TURN]: ([json = "{}"]) => serveNeighboursTurn(JSON.parse(json)),

@@ -49,7 +49,6 @@ export const coordination: Bench = {
   trials: 8,
   nodes: [3],
   nodesMin: 1,
-  acceptsManySizes: false,
   cases: Object.keys(CASES),
   sync: "fdatasync of each batch on every node",
   run: benchCoordination,

@@ -25,7 +25,6 @@ export const electionBench: Bench = {
   trials: 40,
   nodes: [3],
   nodesMin: 1,
-  acceptsManySizes: false,
   cases: [],
   sync: "fdatasync before each vote",
   hasTable: true,

@@ -128,7 +128,6 @@ export const failover: Bench = {
   trials: 4,
   nodes: [3],
   nodesMin: 3,
-  acceptsManySizes: false,
   cases: Object.keys(CASES),
   // Processes take no faults, and the other cases that are left out have timeouts of their own.
   casesWithSetting: Object.keys(CASES).filter((name) => name !== "kill" && !name.startsWith("timeout-")),

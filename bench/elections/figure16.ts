@@ -78,7 +78,6 @@ export const figure16: Bench = {
   trials: 5,
   nodes: [5],
   nodesMin: 3,
-  acceptsManySizes: false,
   cases: Object.keys(CURVES),
   sync: "fdatasync of each batch on every node",
   hasTable: true,

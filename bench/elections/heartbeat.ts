@@ -41,7 +41,6 @@ export const heartbeat: Bench = {
   trials: 15,
   nodes: [3],
   nodesMin: 1,
-  acceptsManySizes: false,
   cases: CASES,
   sync: "nothing is written",
   hasTable: true,

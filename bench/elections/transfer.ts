@@ -20,7 +20,6 @@ export const transferBench: Bench = {
   trials: 100,
   nodes: [3],
   nodesMin: 2,
-  acceptsManySizes: false,
   cases: [],
   sync: "fdatasync of each batch on every node",
   hasTable: true,

@@ -30,7 +30,7 @@ export type PeerName = (typeof PEERS)[number];
 /** The options of all benchmarks. Each benchmark reads the ones that apply to it. */
 export interface BenchOptions {
   readonly trials: number;
-  /** Cluster sizes. There are several only in a sweep, or if the benchmark sets `acceptsManySizes`. */
+  /** Cluster sizes. There are several only in a sweep, or for `commit` and `scale`. */
   readonly nodes: readonly number[];
   readonly broker: BenchBroker;
   /** The cases to run. */
@@ -47,8 +47,6 @@ export interface BenchOptions {
   readonly released: string | null;
   /** The sizes of the store. */
   readonly keys: readonly number[];
-  readonly commits: number;
-  readonly snapshotEvery: number;
   /** How long each rate is measured. */
   readonly seconds: number;
   /** How many runs the medians are taken from. */
@@ -70,8 +68,6 @@ export interface BenchDefaults {
   readonly nodes: readonly number[];
   /** The smallest cluster that the benchmark can use. */
   readonly nodesMin: number;
-  /** True if the benchmark itself measures each size that `--nodes` lists. */
-  readonly acceptsManySizes: boolean;
   /** The values that `--case` accepts. The list is empty if the benchmark has no cases to select. */
   readonly cases: readonly string[];
   /** The cases that can run with a `setting`, if not all can. */
@@ -132,8 +128,6 @@ export function benchRequestOf(name: string, bench: BenchDefaults, typed: Readon
     peers: optionalFlag(given, "peers", someOf(PEERS)) ?? [],
     ...neighbourOptions(given),
     keys: numbersOf(given, "keys"),
-    commits: numberOf(given, "commits"),
-    snapshotEvery: numberOf(given, "snapshot-every"),
     seconds: given.has("seconds") ? numberOf(given, "seconds") : (bench.seconds ?? 3),
     runs: numberOf(given, "runs"),
   };
@@ -192,13 +186,8 @@ function sizesOf(given: GivenValues, bench: BenchDefaults): readonly number[] {
   const withoutRtt = new Map([...given.typed].filter(([option]) => option !== "rtt"));
   const layout = measuredSitesOf(new GivenValues(withoutRtt, given.flags, {}));
   if (layout !== null) return [sizeOfSites(layout, limits)];
-  const takesList = bench.acceptsManySizes || bench.sweep !== undefined;
-  const allowed = benchText(takesList ? "allowed.numbers" : "allowed.number", limits);
-  const parse = (text: string): number[] | null => {
-    const sizes = eachOf(wholeNumber(limits.min, limits.max))(text);
-    return takesList || sizes?.length === 1 ? sizes : null;
-  };
-  return flagOfBench(given, "nodes", parse, allowed) ?? bench.nodes;
+  const parse = eachOf(wholeNumber(limits.min, limits.max));
+  return flagOfBench(given, "nodes", parse, benchText("allowed.numbers", limits)) ?? bench.nodes;
 }
 
 type Settings = Pick<BenchOptions, "setting" | "sweep">;

@@ -15,8 +15,6 @@ export interface FlagChange {
 /** The options besides those of a setting that affect the figures. */
 const OTHER_FLAGS = {
   valueBytes: "value-bytes",
-  commits: "commits",
-  snapshotEvery: "snapshot-every",
   seconds: "seconds",
 } as const;
 

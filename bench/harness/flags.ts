@@ -18,8 +18,6 @@ export const NUMBER_LIMITS = {
   "value-bytes": { min: 1, max: 250 * 1024 },
   /** This many keys fit the default quota. */
   keys: { min: 1, max: 2_000_000 },
-  commits: { min: 1, max: 1_000_000_000 },
-  "snapshot-every": { min: 100, max: 1_000_000_000 },
   /** A longer load of large values could fill the 2 GiB that etcd allows by default. */
   seconds: { min: 1, max: 20 },
   runs: { min: 1, max: 99 },
@@ -70,8 +68,6 @@ export const ALL_BENCH_FLAGS: readonly Flag[] = [
   numbersFlag("outstanding", "1,16,128,256,1024"),
   numbersFlag("connections", "1,8"),
   numbersFlag("value-bytes", "256"),
-  numberFlag("commits", "2000000"),
-  numberFlag("snapshot-every", "100000"),
 ];
 
 const ON_ANY_BROKER = ["election", "failover", "transfer", "heartbeat", "quick", "commit", "coordination"];
@@ -79,7 +75,7 @@ const ON_ANY_BROKER = ["election", "failover", "transfer", "heartbeat", "quick",
 /** The benchmarks that accept each flag. A flag that is not listed applies to all. */
 export const OWNERS: Readonly<Record<string, readonly string[]>> = {
   trials: [...ON_ANY_BROKER, "figure16", "scale", "deployed"],
-  nodes: [...ON_ANY_BROKER, "figure16", "scale", "endurance"],
+  nodes: [...ON_ANY_BROKER, "figure16", "scale"],
   broker: ON_ANY_BROKER,
   ...Object.fromEntries(SETTING_FLAGS.map(({ name }) => [name, ["election", "failover", "heartbeat", "quick"]])),
   simulated: ["failover"],
@@ -93,6 +89,4 @@ export const OWNERS: Readonly<Record<string, readonly string[]>> = {
   seconds: ["deployed", "neighbours", "degraded"],
   runs: ["deployed", "neighbours", "degraded", "scale"],
   keys: ["scale"],
-  commits: ["endurance"],
-  "snapshot-every": ["endurance"],
 };

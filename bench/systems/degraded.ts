@@ -25,7 +25,6 @@ export const degraded: Bench = {
   trials: 1,
   nodes: [3],
   nodesMin: 3,
-  acceptsManySizes: false,
   cases: Object.keys(CASES),
   seconds: 8,
   sync: "graft-ts and etcd: fdatasync on a majority before the answer",

@@ -29,7 +29,6 @@ export const deployed: Bench = {
   trials: 3,
   nodes: [3],
   nodesMin: 3,
-  acceptsManySizes: false,
   cases: Object.keys(ROWS),
   sync: "graft-ts, the floor and etcd: fdatasync on a majority before the answer; JetStream: sync_interval always; Redis: nothing",
   run: benchDeployed,

@@ -20,7 +20,6 @@ export const neighbours: Bench = {
   trials: 1,
   nodes: [3],
   nodesMin: 3,
-  acceptsManySizes: false,
   cases: [ALONE, ...GREEDY_KINDS, FAN_OUT],
   seconds: 5,
   sync: "graft-ts and etcd: fdatasync on a majority before the answer; JetStream: sync_interval always",

@@ -45,7 +45,6 @@ export const commit: Bench = {
   trials: 4_000,
   nodes: [3],
   nodesMin: 1,
-  acceptsManySizes: true,
   cases: [...Object.keys(WORKLOADS), FLOOR],
   sync: "fdatasync of each batch on every node",
   run: benchCommit,

@@ -30,7 +30,6 @@ export const scale: Bench = {
   trials: 5,
   nodes: [3, 5, 7, 9, 15, 25, 51],
   nodesMin: 3,
-  acceptsManySizes: true,
   cases: ["nodes", "log", "keys", "clients"],
   sync: "fdatasync of each batch on every node",
   run: benchScale,

@@ -10,7 +10,7 @@ import { setFlagsFromString } from "node:v8";
 
 /**
  * How far a heap may grow beyond its live size before the next collection. A lower value spends more CPU on garbage
- * collection. A higher one brings a node's growth close to the bound of the endurance benchmark.
+ * collection. A higher one lets each node use more memory.
  */
 const HEAP_GROWTH_PERCENT = 80;
 /** This value leaves the choice to V8. */

@@ -18,7 +18,6 @@ const counting = (also: (run: BenchRun, trial: number) => void = () => undefined
   trials: 4,
   nodes: [3],
   nodesMin: 1,
-  acceptsManySizes: false,
   cases: [],
   sync: "none",
   async run(run) {

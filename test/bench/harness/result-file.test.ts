@@ -19,8 +19,6 @@ function result(): ResultFile {
       connections: [1],
       valueBytes: [256],
       peers: [],
-      commits: 1,
-      snapshotEvery: 100,
       seconds: 5,
       runs: 1,
     },

@@ -1,21 +1,16 @@
-/** The benchmarks of throughput run on scripted clusters, and must show the rates, times and sizes of the script. */
-import childProcess from "node:child_process";
 import { EventEmitter, on } from "node:events";
 import fs from "node:fs";
-import { join } from "node:path";
 import { beforeEach, describe, expect, test, vi } from "vitest";
 import { BenchRecorder } from "../../../bench/harness/record.ts";
 import * as contest from "../../../bench/systems/peers/contest.ts";
 import * as load from "../../../bench/systems/peers/load.ts";
-import { replaceFollower } from "../../../bench/throughput/endurance-cluster.ts";
 import { syncAlone } from "../../../bench/throughput/sync-alone.ts";
 import * as clients from "../../../src/lib/client/connect.ts";
 import * as requesters from "../../../src/lib/client/session/requester.ts";
 import * as connections from "../../../src/lib/nats/connection.ts";
 import { reads } from "../../../src/lib/nats/subjects.ts";
-import { SNAPSHOT_NAME } from "../../../src/lib/storage/snapshots.ts";
 import { createClientCodec } from "../../../src/lib/wire/listener-codec.ts";
-import { ScriptedChild, scriptProcessClusters, scriptThreadClusters } from "../scripted-cluster.ts";
+import { scriptProcessClusters, scriptThreadClusters } from "../scripted-cluster.ts";
 import { scriptSystems } from "../scripted-system.ts";
 import {
   changeJobs,
@@ -193,65 +188,4 @@ describe("`scale`", () => {
       "lost leases, 100 clients": "4 times",
     });
   });
-});
-
-test("`endurance` shows the rate, the memory and the disk use of one node, and the latency in each phase", async () => {
-  script.refusals = 3;
-  replaceBuiltin(childProcess, "fork", (_program, [, json]) => {
-    const { dataDir } = JSON.parse(json);
-    for (const node of ["n1", "n2", "n3"]) {
-      fs.mkdirSync(join(dataDir, node));
-      for (const [file, mib] of Object.entries({ [SNAPSHOT_NAME]: 2, log: node === "n2" ? 5 : 1 })) {
-        fs.writeFileSync(join(dataDir, node, file), "");
-        fs.truncateSync(join(dataDir, node, file), mib * MIB);
-      }
-    }
-    const child = new ScriptedChild();
-    for (const [atMs, residentMib] of Object.entries({ 0: 300, 200: 600, 600: 450 }))
-      setTimeout(() => Object.assign(child.usage, { residentMib }), Number(atMs));
-    setTimeout(() => child.post({ type: "started", servers: [] }), 1);
-    const node = { running: false, report: async () => ({}) };
-    async function replace(): Promise<void> {
-      script.commitMs = 400;
-      await elapse(900);
-      script.commitMs = 800;
-      child.post({ type: "nodeStarted" });
-      await elapse(3000);
-      script.commitMs = 100;
-    }
-    child.on("request", async (command) => {
-      if (command === "close") child.kill("SIGTERM");
-      if (command === "replace it")
-        child.post(await replaceFollower({ nodeIds: ["n2"], node: () => node, replace } as never));
-      if (command !== "lose a follower") return;
-      script.commitMs = 250;
-      child.post({ type: "lost" });
-    });
-    return child;
-  });
-  const { figures, progress } = await measure("endurance --commits 10240 --snapshot-every 28672");
-  expect(figures).toEqual({
-    // Ten rounds take 1 s, and the retries 20 ms.
-    "commit rate, 1024 outstanding, 10240 commits": "10040 commits/s",
-    "commit latency meanwhile": "100 ms",
-    "attempts beyond the first": "3 attempts",
-    "resident memory a node at begin": "100 MiB",
-    "resident memory a node at most": "200 MiB",
-    "resident memory a node at the end": "150 MiB",
-    "growth of a node at most (bound 114.4)": "100 MiB",
-    snapshot: "2 MiB",
-    // These are 32,768 entries of 320 bytes.
-    "log of 28672 + 4096 entries, by arithmetic": "10 MiB",
-    "folder of a node at most": "7 MiB",
-    "its bound: 3 snapshots, that log, 2 segments": "32 MiB",
-    "files in a folder at most": "2 files",
-    "a follower wiped, until it votes again": "3900 ms",
-    "commit latency, 64 outstanding, all nodes up": "100 ms",
-    "commit latency, 64 outstanding, the follower down": "250 ms",
-    "commit latency while the wiped node's thread starts": "400 ms",
-    "commit latency while the follower is caught up": "800 ms",
-    "p99 while it is caught up (bound 2)": "3.2 times that while it is down",
-  });
-  expect(progress[0]).toBe(0.3);
-  expect(progress.at(-1)).toBe(1);
 });
