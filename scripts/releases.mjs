@@ -18,6 +18,7 @@ export const RELEASES = {
   "0.14.0": "e40d448fa1e9827232ff81757dc23c9dd44caa54",
   "0.15.0": "07f70c7e568734c20f9c2f3fd278af84d777811c",
   "0.16.0": "370f0c7b9be64a964c02dbc382a902e3a36c6a68",
+  "0.17.0": "7ac8ff16edfec69849166b44cbb4c34198caf8e7",
 };
 
 export const LATEST_RELEASE = Object.keys(RELEASES).at(-1);
@@ -38,6 +39,3 @@ export function releasesSince(first) {
   if (!versions.includes(first)) throw new RangeError(`${first} is not one of the releases ${versions.join(", ")}.`);
   return versions.slice(versions.indexOf(first));
 }
-
-/** Returns the name of a release's folder in test/released/fixtures, from version 0.2.0 on. */
-export const fixtureFolderOf = (version) => RELEASES[version].slice(0, 8);

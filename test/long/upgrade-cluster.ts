@@ -16,7 +16,7 @@ const PROGRAM = fileURLToPath(new URL("upgrade-node.mjs", import.meta.url));
 /** The cluster's name. The permissions in examples/nats-server.conf allow no other. */
 export const CLUSTER = "graft";
 /** The server configuration of release 0.3.0. It grants less than later ones, and an upgrade must need no more. */
-export const RELEASED_CONFIGURATION = new URL("../released/fixtures/nats-server-93c15a27.conf", import.meta.url);
+export const RELEASED_CONFIGURATION = new URL("../released/fixtures/nats-server-0.3.0.conf", import.meta.url);
 /** The timeout of a call. Even on a busy machine, only a call that is stuck takes this long. */
 const PATIENCE_MS = 30_000;
 

@@ -8,7 +8,7 @@ import { fileURLToPath } from "node:url";
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import type definition from "../released/ledger-machine.mjs";
 import { eventually } from "../support/eventually.ts";
-import { STEADY, testFolder } from "../support/live-cluster.ts";
+import { testFolder } from "../support/live-cluster.ts";
 import { distOf, libraryOf, releasedMissing, releasedSkipNote, type Version } from "./released.ts";
 import { CLUSTER, MixedCluster, RELEASED_CONFIGURATION } from "./upgrade-cluster.ts";
 import { expectRenewals, Holder, LONG_TTL_MS } from "./upgrade-holder.ts";
@@ -21,9 +21,6 @@ const IDS = ["n1", "n2", "n3"];
 const ROUNDS = 5;
 /** More keys than a single log entry removes when a prefix or a namespace is deleted. */
 const MANY_KEYS = 2_500;
-
-/** On a busy host, an upgraded node could otherwise win an election, and raise the level too early for the test. */
-const NEVER_CAMPAIGNS = { ...STEADY, electionTimeoutMinMs: 50_000, electionTimeoutMaxMs: 60_000 };
 
 type Steps = Record<string, () => Promise<unknown>>;
 
@@ -126,14 +123,9 @@ const expectOutcomes = (cluster: MixedCluster): Promise<void> =>
 describe.skipIf(releasedMissing)(`an upgrade from the latest release${releasedSkipNote}`, { timeout: 360_000 }, () => {
   beforeAll(() => distOf("released"));
 
-  const title =
-    "at level %i fails no call and loses no write, lock, queued request, ephemeral key or watch of a client of either version";
-
-  // Only the previous release can still be held at level 3.
-  test.each([4, 3])(title, async (firstLevel) => {
+  test("fails no call and loses no write, lock, queued request, ephemeral key or watch of a client of either version", async () => {
     const cluster = await MixedCluster.open(RELEASED_CONFIGURATION, { stateMachine: STATE_MACHINE });
-    // The old nodes keep their level, so only an upgraded leader can raise it.
-    await Promise.all(IDS.map((id) => cluster.start(id, "released", { featureLevel: firstLevel })));
+    await Promise.all(IDS.map((id) => cluster.start(id, "released")));
     const old = await startUser(cluster, "released");
     const current = await startUser(cluster, "current");
     const users = [old, current];
@@ -150,43 +142,23 @@ describe.skipIf(releasedMissing)(`an upgrade from the latest release${releasedSk
       await expect.poll(async () => (await cluster.node(id).call("report")).snapshotIndex).toBeGreaterThan(0);
     const load = new Load(users.map(({ graft, ledger }) => ({ kv: graft.kv, ledger })));
 
-    const leadMixed = async (id: string, featureLevel: number): Promise<void> => {
+    const leadMixed = async (id: string): Promise<void> => {
       await cluster.makeLeader(id);
       await expectRenewals(cluster, inShop(cluster));
       await removeManyKeys(cluster);
-      for (const user of users) expect(await user.backUp()).toMatchObject({ namespaces: 1, featureLevel });
+      for (const user of users) expect(await user.backUp()).toMatchObject({ namespaces: 1, featureLevel: 4 });
       await load.paused(() => expectSameState(cluster));
     };
-    const fromLevel3: Steps = {
-      "a follower is upgraded": async () => {
-        await cluster.makeLeader("n3");
-        await cluster.node("n1").stop();
-        await cluster.start("n1", "current", { timing: NEVER_CAMPAIGNS });
-      },
-      "an old node leads it at level 3": () => leadMixed("n3", 3),
-      "the upgraded node leads, and raises the level while an old one is down": async () => {
-        await cluster.restartAs("n1", "current");
-        await cluster.node("n2").stop();
-        await cluster.makeLeader("n1");
-        await cluster.atNewestLevel(["n1", "n3"]);
-        await load.progress(ROUNDS);
-        await cluster.start("n2", "released", { featureLevel: 3 });
-        await expectOutcomes(cluster);
-      },
-    };
-    const fromLevel4: Steps = {
+    const steps: Steps = {
       "a follower is upgraded": () => cluster.makeLeader("n3").then(() => cluster.restartAs("n1", "current")),
-      "the upgraded node leads two old ones": () => leadMixed("n1", 4),
+      "the upgraded node leads two old ones": () => leadMixed("n1"),
       "it is rolled back while the others are still old": () => cluster.restartAs("n1", "released"),
       "it is upgraded again": () => cluster.restartAs("n1", "current"),
-    };
-    const steps: Steps = {
-      ...(firstLevel === 3 ? fromLevel3 : fromLevel4),
       "a second node is killed and upgraded": async () => {
         await cluster.node("n2").kill();
         await cluster.start("n2", "current");
       },
-      "the last old node leads two upgraded ones": () => leadMixed("n3", 4),
+      "the last old node leads two upgraded ones": () => leadMixed("n3"),
       "it is upgraded while it leads": () => cluster.restartAs("n3", "current").then(() => cluster.atNewestLevel(IDS)),
     };
     const sums: number[] = [];

@@ -5,12 +5,12 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { fixtureFolderOf, releasesSince } from "../../scripts/releases.mjs";
+import { releasesSince } from "../../scripts/releases.mjs";
 import { clusterOn } from "./fixture-cluster.ts";
 import { fixturesOf } from "./fixture-files.ts";
 
-describe.each(releasesSince("0.11.0").map(fixtureFolderOf))("with the fixtures of the release %s", (commit) => {
-  const { dataFolderOf } = fixturesOf(commit);
+describe.each(releasesSince("0.11.0"))("with the fixtures of the release %s", (version) => {
+  const { dataFolderOf } = fixturesOf(version);
 
   // The verdict names whichever of the two nodes of the restored cluster answered first.
   const successor = expect.stringMatching(/restored|joined/);

@@ -4,7 +4,7 @@ import { basename, join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { connect } from "nats";
 import { onTestFinished } from "vitest";
-import { fixtureFolderOf, releasesSince } from "../../scripts/releases.mjs";
+import { releasesSince } from "../../scripts/releases.mjs";
 import { createClientCodec } from "../../src/lib/wire/listener-codec.ts";
 import { fromHex, toHex } from "../lib/wire/bytes.ts";
 import { testFolder } from "../support/live-cluster.ts";
@@ -19,20 +19,17 @@ interface OkResponse {
   readonly result: string;
 }
 
-/** The folders of the releases that have feature level 4. */
-export const LEVEL_4_RELEASES: readonly string[] = releasesSince("0.16.0").map(fixtureFolderOf);
+/** The releases that have feature level 4. */
+export const LEVEL_4_RELEASES: readonly string[] = releasesSince("0.16.0");
 
 /** The fixtures of the only release that could both hold a typed state machine at level 3, and raise it. */
-export const MACHINE_HELD_AT_LEVEL_3 = `${fixtureFolderOf("0.16.0")}/typed-level-3`;
+export const MACHINE_HELD_AT_LEVEL_3 = "0.16.0/typed-level-3";
 
 /** The fixtures of typed state machines at feature level 3. */
-export const MACHINES_WITH_COMMANDS: readonly string[] = [
-  `${fixtureFolderOf("0.15.0")}/typed`,
-  MACHINE_HELD_AT_LEVEL_3,
-];
+export const MACHINES_WITH_COMMANDS: readonly string[] = ["0.15.0/typed", MACHINE_HELD_AT_LEVEL_3];
 
-export function fixturesOf<Manifest>(commit: string) {
-  const root = join(import.meta.dirname, "fixtures", commit);
+export function fixturesOf<Manifest>(version: string) {
+  const root = join(import.meta.dirname, "fixtures", version);
   const manifest: Manifest = JSON.parse(readFileSync(join(root, "manifest.json"), "utf8"));
   const unzipped = (...path: string[]): Buffer => gunzipSync(readFileSync(join(root, ...path)));
 

@@ -22,7 +22,7 @@ interface Manifest {
   readonly entries: readonly string[];
 }
 
-const { manifest, dataFolderOf } = fixturesOf<Manifest>("2ca22b8");
+const { manifest, dataFolderOf } = fixturesOf<Manifest>("0.1.0");
 const { clusterId, voters, exchanges } = manifest;
 
 const entriesOf = async ({ kv }: Graft): Promise<string[]> =>

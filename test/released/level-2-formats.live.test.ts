@@ -33,7 +33,7 @@ interface Manifest {
   readonly reads: Record<"get" | "locks" | "limits" | "machine" | "watch" | "election", Exchange>;
 }
 
-const { manifest, unzipped, dataFolderOf } = fixturesOf<Manifest>("d01bc547");
+const { manifest, unzipped, dataFolderOf } = fixturesOf<Manifest>("0.2.0");
 const { clusterId, voters } = manifest;
 const OPTIONS = { stateMachine: new URL("stock-machine.mjs", import.meta.url) };
 

@@ -7,7 +7,7 @@
  */
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { fixtureFolderOf, releasesSince } from "../../scripts/releases.mjs";
+import { releasesSince } from "../../scripts/releases.mjs";
 import { connect, connectOperator, type Graft, type LockState, type Member, restore } from "../../src/index.ts";
 import { readFolder } from "../../src/lib/storage/read-folder.ts";
 import { realFileSystem } from "../../src/lib/storage/real-file-system.ts";
@@ -61,8 +61,7 @@ async function expectLifetimes({ kv }: Graft): Promise<void> {
 }
 
 describe.each(releasesSince("0.3.0"))("with the fixtures of the release %s", (version) => {
-  const commit = fixtureFolderOf(version);
-  const { manifest, dataFolderOf } = fixturesOf<Manifest>(commit);
+  const { manifest, dataFolderOf } = fixturesOf<Manifest>(version);
   const { clusterId, voters } = manifest;
   const isAtLevel4 = releasesSince("0.16.0").includes(version);
 
@@ -114,7 +113,7 @@ describe.each(releasesSince("0.3.0"))("with the fixtures of the release %s", (ve
   });
 
   async function restoredBackup(): Promise<string> {
-    const file = join(import.meta.dirname, `fixtures/${commit}/fixture.backup.gz`);
+    const file = join(import.meta.dirname, `fixtures/${version}/fixture.backup.gz`);
     return (await restore(file, { dataDir: join(await testFolder(), "restored"), maxTtlMs: 0 })).folder;
   }
 

@@ -55,7 +55,7 @@ async function expectOpens(folder: string, round: Round): Promise<void> {
 }
 
 // The first code with level 4 has written the folder `level-4`.
-describe.each(["level-4", ...LEVEL_4_RELEASES.map((commit) => `${commit}/typed`)])(
+describe.each(["level-4", ...LEVEL_4_RELEASES.map((version) => `${version}/typed`)])(
   "with the fixtures %s",
   (fixtures) => {
     const { manifest, unzipped, dataFolderOf } = fixturesOf<Record<"early" | "late", Round>>(fixtures);
@@ -96,9 +96,9 @@ test("a folder whose state machine has logged commands before its outcomes opens
   await expectOpens(await dataFolderOf("raised/a"), manifest.raised);
 });
 
-describe.each(LEVEL_4_RELEASES)("with the fixtures of the release %s", (commit) => {
+describe.each(LEVEL_4_RELEASES)("with the fixtures of the release %s", (version) => {
   test("the formation file of each founder has version 2, and is read with the level of its proposal", async () => {
-    const { manifest, unzipped, dataFolderOf } = fixturesOf<{ clusterId: string; voters: Member[] }>(commit);
+    const { manifest, unzipped, dataFolderOf } = fixturesOf<{ clusterId: string; voters: Member[] }>(version);
     const proposal = { clusterId: manifest.clusterId, members: manifest.voters, featureLevel: 4 };
     for (const { id, incarnation } of manifest.voters) {
       expect(JSON.parse(unzipped(id, "formation.json.gz").toString())).toMatchObject({ version: 2 });

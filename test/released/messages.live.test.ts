@@ -4,10 +4,9 @@
  */
 import { connect } from "nats";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { fixtureFolderOf, LATEST_RELEASE } from "../../scripts/releases.mjs";
+import { LATEST_RELEASE } from "../../scripts/releases.mjs";
 import type { Member } from "../../src/index.ts";
 import { parseObservation } from "../../src/lib/operations/diagnostics/leader-change/parse.ts";
-import { unmarked } from "../../src/lib/operations/operator/addressing.ts";
 import { statusFrom } from "../../src/lib/operations/operator/node-status.ts";
 import { decodeAppliedMessage } from "../../src/lib/wire/applied-message.ts";
 import { createCodec } from "../../src/lib/wire/codec.ts";
@@ -41,7 +40,7 @@ interface Manifest {
   readonly waits: Record<"members" | "proposer", string>;
 }
 
-const { manifest, dataFolderOf } = fixturesOf<Manifest>(fixtureFolderOf(LATEST_RELEASE));
+const { manifest, dataFolderOf } = fixturesOf<Manifest>(LATEST_RELEASE);
 const { clusterId, voters, addressed, departure, waits } = manifest;
 
 describe("the messages between nodes of the latest release", () => {
@@ -115,8 +114,8 @@ describe("between an operator and a node of the latest release", () => {
     });
   });
 
-  test("a marked reply is read without its mark", () => {
-    const { items } = JSON.parse(Buffer.from(unmarked(fromHex(addressed.response))).toString());
+  test("the reply to a request that names an incarnation is plain JSON", () => {
+    const { items } = JSON.parse(Buffer.from(fromHex(addressed.response)).toString());
     expect(items).toContainEqual(expect.objectContaining({ name: "shop" }));
   });
 

@@ -5,7 +5,7 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
-import { fixtureFolderOf, releasesSince } from "../../scripts/releases.mjs";
+import { releasesSince } from "../../scripts/releases.mjs";
 import { REPLAY_COMMAND } from "../../src/cli/commands/simulate/replay-command.ts";
 import { runCommand } from "../../src/cli/framework/command.ts";
 import { FlightRecorder } from "../../src/lib/operations/diagnostics/recorder/flight-recorder.ts";
@@ -24,38 +24,35 @@ async function replayed(bytes: Buffer, ...flags: string[]) {
 }
 
 const RECORDINGS = releasesSince("0.15.0").flatMap((release) =>
-  ["recording", "removal", "unusable-snapshot"].map((name) => [release, fixtureFolderOf(release), name]),
+  ["recording", "removal", "unusable-snapshot"].map((name) => [release, name]),
 );
 
-describe.each([["0.1.0", "2ca22b8", "recording"], ...RECORDINGS])(
-  "a recording of release %s (%s/%s)",
-  (release, commit, name) => {
-    // Format 1 names no version, and 0.15.0 is the last release that has written it.
-    const version = releasesSince("0.16.0").includes(release) ? release : null;
-    const bytes = fixturesOf(commit).unzipped(`${name}.graft.gz`);
-    const { header } = decodeRecording(bytes);
+describe.each([["0.1.0", "recording"], ...RECORDINGS])("a recording of release %s (%s)", (release, name) => {
+  // Format 1 names no version, and 0.15.0 is the last release that has written it.
+  const version = releasesSince("0.16.0").includes(release) ? release : null;
+  const bytes = fixturesOf(release).unzipped(`${name}.graft.gz`);
+  const { header } = decodeRecording(bytes);
 
-    test.each(["en", "zh"])("lists each of its events with --trace --lang %s", async (language) => {
-      const { stdout, stderr } = await replayed(bytes, "--trace", "--lang", language);
-      expect(header.steps).toBeGreaterThan(10);
-      expect([stdout.match(/^#\d+/gm)?.length, stderr]).toEqual([header.steps, ""]);
-      expect(stdout).toContain("appendAck match=");
-      expect(stdout).not.toMatch(/undefined|NaN/);
-    });
+  test.each(["en", "zh"])("lists each of its events with --trace --lang %s", async (language) => {
+    const { stdout, stderr } = await replayed(bytes, "--trace", "--lang", language);
+    expect(header.steps).toBeGreaterThan(10);
+    expect([stdout.match(/^#\d+/gm)?.length, stderr]).toEqual([header.steps, ""]);
+    expect(stdout).toContain("appendAck match=");
+    expect(stdout).not.toMatch(/undefined|NaN/);
+  });
 
-    test("is not compared, and the command names the version that can compare it", async () => {
-      expect(await replayed(bytes)).toMatchObject({
-        exitCode: 3,
-        stdout: expect.stringMatching(`\nnot compared: .* Replay it with graft-ts@${version ?? "0.15.0"}\\.`),
-      });
-      const { exitCode, stdout } = await replayed(bytes, "--json", "--trace");
-      expect([exitCode, JSON.parse(stdout)]).toMatchObject([
-        3,
-        { verdict: "otherVersion", version, steps: header.steps },
-      ]);
+  test("is not compared, and the command names the version that can compare it", async () => {
+    expect(await replayed(bytes)).toMatchObject({
+      exitCode: 3,
+      stdout: expect.stringMatching(`\nnot compared: .* Replay it with graft-ts@${version ?? "0.15.0"}\\.`),
     });
-  },
-);
+    const { exitCode, stdout } = await replayed(bytes, "--json", "--trace");
+    expect([exitCode, JSON.parse(stdout)]).toMatchObject([
+      3,
+      { verdict: "otherVersion", version, steps: header.steps },
+    ]);
+  });
+});
 
 test("a recording in format 2 opens with its version and its steps", () => {
   const file = new URL("fixtures/recording-format-2.graft.gz", import.meta.url);

@@ -4,7 +4,7 @@
  * of used keys, the failures of `failure-fixtures.mjs`, the typed state machine of `machine-fixtures.mjs`, and the
  * shards of `job-fixtures.mjs`.
  *
- *     node test/released/write-fixtures.mjs DIST_OF_THE_RELEASE test/released/fixtures/COMMIT
+ *     node test/released/write-fixtures.mjs DIST_OF_THE_RELEASE test/released/fixtures/VERSION
  *
  * Run it once for each release. Never write the fixtures of a release again with later code.
  */

@@ -45,7 +45,7 @@ describe("the options that nats-config --from reads from an earlier output", () 
   });
 
   test("are read from a file that release 0.10.0 wrote", async () => {
-    const released = read("test/released/fixtures/nats-server-86faeaa7.conf");
+    const released = read("test/released/fixtures/nats-server-0.10.0.conf");
     const keys = await testFolder();
     for (const [, user, key] of released.matchAll(/# (\S+)\n +nkey: (\S+)/g))
       writeFileSync(join(keys, `${user}.pub`), key);

@@ -1,6 +1,6 @@
 /** The decoders of JSON from the network check every field. The samples are the replies of a real node. */
 import { expect, test } from "vitest";
-import { fixtureFolderOf, LATEST_RELEASE } from "../../../scripts/releases.mjs";
+import { LATEST_RELEASE } from "../../../scripts/releases.mjs";
 import { statusFrom } from "../../../src/lib/operations/operator/node-status.ts";
 import { traceFrom } from "../../../src/lib/operations/operator/trace.ts";
 import { decodeMachineResult } from "../../../src/lib/store/machine/format.ts";
@@ -10,8 +10,8 @@ import { type Exchange, fixturesOf } from "../../released/fixture-files.ts";
 type Json = string | number | boolean | null | Json[] | { [key: string]: Json };
 type Decoder = (bytes: Uint8Array) => unknown;
 
-const { operator } = fixturesOf<{ operator: Record<"status" | "members", Exchange> }>("d01bc547").manifest;
-const { trace } = fixturesOf<{ trace: string }>(fixtureFolderOf(LATEST_RELEASE)).manifest;
+const { operator } = fixturesOf<{ operator: Record<"status" | "members", Exchange> }>("0.2.0").manifest;
+const { trace } = fixturesOf<{ trace: string }>(LATEST_RELEASE).manifest;
 const namespaces = { count: 1, fullest: [], refusedSubject: null };
 const status = { ...JSON.parse(operator.status.response), incarnation: "00", namespaces };
 const alarm = { type: "quota", node: null, message: "full", values: { bytes: 7 } };

@@ -21,7 +21,7 @@ function backupWith(chunks: Iterable<Uint8Array>): Promise<string> {
 const typedBackup = (state: Json, inUse = ["add"]): Promise<string> =>
   backupWith(writeSnapshot({ state, inUse, chain: null }));
 
-test.each(["07f70c7e/typed", "370f0c7b/typed", "370f0c7b/typed-level-3", "level-4"])(
+test.each(["0.15.0/typed", "0.16.0/typed", "0.16.0/typed-level-3", "level-4"])(
   "get prints the state in the backup of %s",
   async (folder) => {
     const { late } = JSON.parse(readFileSync(join(FIXTURES, folder, "manifest.json"), "utf8"));

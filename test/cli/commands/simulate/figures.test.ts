@@ -84,7 +84,7 @@ test.each([
 });
 
 test("a replay shows the time from the first step of the recording to the last, and the time of each step", async () => {
-  const bytes = fixturesOf("2ca22b8").unzipped("recording.graft.gz");
+  const bytes = fixturesOf("0.1.0").unzipped("recording.graft.gz");
   const times = decodeRecording(bytes).chunks.flatMap(({ steps }) => steps.map(({ nowMs }) => nowMs));
   const stdout = new FakeStream();
   const environment = { env: {}, stdout, stderr: stdout, nowMs: () => 0, readFile: async () => bytes };

@@ -34,7 +34,7 @@ export const NOW_MS = Date.UTC(2027, 0, 1);
 export const OLD_ID = "c7434f2b05da8b513b4683adec43bba0";
 export const OLD_CLIENT = 2 ** 52 + 7;
 export const OLD_LEASE = { id: "o".repeat(16) };
-export const RELEASED = join(import.meta.dirname, "../../../released/fixtures/2ca22b8");
+export const RELEASED = join(import.meta.dirname, "../../../released/fixtures/0.1.0");
 
 export const environmentOn = (fileSystem: MemoryFileSystem, wallMs = NOW_MS): RestoreEnvironment => ({
   fileSystem,

@@ -56,7 +56,7 @@ test.each([0, 1, 256 * 1024, 600_000])("a backup of %i bytes is read as it was w
 test("a stored backup in format version 1 is read, and is written again byte for byte", async () => {
   const { header, data } = await read(FIXTURE);
   const snapshot = gunzipSync(
-    readFileSync(join(import.meta.dirname, "../../../released/fixtures/2ca22b8/a/snapshot.dat.gz")),
+    readFileSync(join(import.meta.dirname, "../../../released/fixtures/0.1.0/a/snapshot.dat.gz")),
   );
   expect(data).toEqual(snapshot.subarray(0, 2655));
   expect(await verify(FIXTURE)).toMatchObject({

@@ -11,7 +11,7 @@ import { realFileSystem } from "../../../../src/lib/storage/real-file-system.ts"
 import { recover } from "../../../../src/lib/storage/recovery.ts";
 import { testFolder } from "../../../support/live-cluster.ts";
 
-const FIXTURES = join(import.meta.dirname, "../../../released/fixtures/2ca22b8");
+const FIXTURES = join(import.meta.dirname, "../../../released/fixtures/0.1.0");
 
 async function releasedFolder(id = "a"): Promise<string> {
   const folder = join(await testFolder(), id);
