@@ -63,7 +63,7 @@ function wireBody(body: FormationBody): Partial<WireFormationMessage> {
   if (body.type === "free") return { free: {} };
   if (body.type === "joining") {
     const changeIndex = checkedCount(body.changeIndex, "changeIndex");
-    return { joining: { changeIndex, featureLevel: checkedCount(body.featureLevel ?? 0, "featureLevel") } };
+    return { joining: { changeIndex, featureLevel: checkedCount(body.featureLevel, "featureLevel") } };
   }
   const { clusterId: id } = body.type === "proposing" ? body.proposal : body;
   const clusterId = checkedName(id, "clusterId");
@@ -124,7 +124,7 @@ function bodyFrom(
       const changeIndex = joining?.changeIndex ?? 0;
       const featureLevel = joining?.featureLevel ?? 0;
       if (!isCount(changeIndex) || !isCount(featureLevel)) return "outOfRange";
-      return { type: "joining", changeIndex, ...(featureLevel === 0 ? {} : { featureLevel }) };
+      return { type: "joining", changeIndex, featureLevel };
     }
     case "bound": {
       const proposer = membersFrom(bound?.proposer ? [bound.proposer] : [])?.[0];

@@ -8,7 +8,10 @@
 import type { Index, Member, NodeId } from "../raft/core/types.ts";
 import type { Formation } from "../raft/ports/storage.ts";
 
-/** Formation names no lower level. Without one, a cluster begins at level 1, and its leader raises it. */
+/**
+ * A folder of an old release may hold a proposal or a formation of a lower level, and messages about those name none.
+ * Such a cluster begins at level 1, and its leader raises it.
+ */
 const FOUNDING_LEVEL_MIN = 4;
 
 /** Returns the field `featureLevel` of a message or a proposal. */
@@ -23,7 +26,7 @@ export interface FormationProposal {
   /** The first voters, including the proposer, sorted by id. */
   readonly members: readonly Member[];
   readonly leaseMs: number;
-  /** The level at which the cluster begins. Absent unless all members have announced one. */
+  /** The level at which the cluster begins. Absent in a proposal that an old release has stored. */
   readonly featureLevel?: number;
 }
 
@@ -46,8 +49,8 @@ export type FormationBody =
   | {
       readonly type: "joining";
       readonly changeIndex: Index;
-      /** The highest feature level that the sender understands. Absent means level 1. */
-      readonly featureLevel?: number;
+      /** The highest feature level that the sender understands. */
+      readonly featureLevel: number;
     }
   /** The sender accepts the proposal. The message is meant for the proposer, but is broadcast. */
   | { readonly type: "bound"; readonly clusterId: string; readonly proposer: Member }

@@ -17,7 +17,7 @@ const sample: fc.Arbitrary<FormationMessage> = fc
       { type: "free" },
       { type: "bound", clusterId, proposer },
       { type: "proposing", proposal: { clusterId, proposer: from, members: list, leaseMs } },
-      { type: "joining", changeIndex: leaseMs },
+      { type: "joining", changeIndex: leaseMs, featureLevel: 4 },
       {
         type: "formed",
         clusterId,

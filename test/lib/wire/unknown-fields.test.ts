@@ -95,7 +95,7 @@ test("unknown fields are skipped in formation messages", () => {
     { type: "free" },
     { type: "bound", clusterId: "c", proposer: from },
     { type: "proposing", proposal: { clusterId: "c", proposer: from, members: [from], leaseMs: 300 } },
-    { type: "joining", changeIndex: 4 },
+    { type: "joining", changeIndex: 4, featureLevel: 4 },
     { type: "formed", clusterId: "c", members: [from], learners: [learner], isClosed: true, changeIndex: 4 },
     { type: "abandoned", clusterId: "c" },
   ];

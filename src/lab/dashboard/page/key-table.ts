@@ -23,10 +23,11 @@ export function keyTable(readOn: (key: string) => void) {
   const rows = new KeyedChildren(body, createRow);
   const element = html("table", {}, html("thead", {}, html("tr", {}, ...headings)), body);
 
-  function valueParts({ key, text, isCut, bytes }: KeyView, isOpen: boolean): Child[] {
-    if (text === null) return [html("small", {}, t("store.bytes", { count: bytes }))];
+  function valueParts(view: KeyView, isOpen: boolean): Child[] {
+    if (view.text === null) return [html("small", {}, t("store.bytes", { count: view.bytes }))];
+    const { key, text, isCut, bytes } = view;
     const shown = text.length > MARKED_LENGTH_MAX ? html("code", { class: "exact" }, text) : exactText(text, isOpen);
-    if (isCut !== true) return [shown];
+    if (!isCut) return [shown];
     if (isOpen) return [shown, html("p", { class: "note" }, t("store.rest", { count: bytes }))];
     return [shown, " ", button({}, () => readOn(key), t("store.readOn"))];
   }
@@ -40,7 +41,9 @@ export function keyTable(readOn: (key: string) => void) {
       ({ name, value, revision }, view) => {
         const isOpen = view.key === prefix;
         rebuild(name, view.key, () => [exactText(view.key)]);
-        rebuild(value, [view.key, view.text, view.isCut, view.bytes, isOpen], () => valueParts(view, isOpen));
+        rebuild(value, [view.key, view.text, view.text !== null && view.isCut, view.bytes, isOpen], () =>
+          valueParts(view, isOpen),
+        );
         setText(revision, String(view.revision));
       },
     );

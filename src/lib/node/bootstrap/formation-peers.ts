@@ -2,7 +2,7 @@
  * Read-only queries on the last formation message from each peer. Only recent messages show which peers are alive, but
  * a message of any age shows that a cluster exists or may exist.
  */
-import { type Index, type Member, type NodeId, sameMember } from "../../raft/core/types.ts";
+import { FEATURE_LEVEL_FLOOR, type Index, type Member, type NodeId, sameMember } from "../../raft/core/types.ts";
 import type { FormationMessage, FormationProposal, FormedBody } from "../../wire/formation-types.ts";
 
 /** The interval between the status messages of a node that is not in a cluster yet. */
@@ -96,9 +96,9 @@ export function hasAccepted({ self, peers }: PeerView, proposal: FormationPropos
   return message?.body.type === "bound" && message.body.clusterId === clusterId && sameMember(message.from, member);
 }
 
-/** Returns the highest feature level that a peer has announced, or 0. */
+/** Returns the highest feature level that a peer agrees to. Every node agrees to the floor. */
 export const announcedLevelOf = ({ peers }: PeerView, { id }: Member): number =>
-  peers.get(id)?.message.featureLevel ?? 0;
+  peers.get(id)?.message.featureLevel ?? FEATURE_LEVEL_FLOOR;
 
 export const hasSameSettings = ({ size, leaseMs }: PeerView, message: FormationMessage): boolean =>
   message.size === size && message.leaseMs === leaseMs;

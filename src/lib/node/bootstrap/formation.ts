@@ -319,7 +319,7 @@ function answer(state: FormationState, message: FormationMessage, effects: Forma
     if (!isFormed || isUnawareOfRemoval(state, status.formation, message))
       effects.push(broadcast(state, bodyOf(state)));
     if (body.type === "joining" && aim !== "answer" && body.changeIndex >= state.changeIndex)
-      effects.push({ type: "admit", member: from, featureLevel: body.featureLevel ?? 1 });
+      effects.push({ type: "admit", member: from, featureLevel: body.featureLevel });
   }
   if (body.type !== "bound" || !sameMember(body.proposer, self)) return;
   const held = status.type === "formed" ? status.formation.clusterId : clusterIdOf(status);
@@ -366,8 +366,11 @@ function decideFree(state: FormationState, context: FormationContext, effects: F
   if (proposer !== state.self) return wait(state, waitForProposer(state, proposer, context.nowMs), effects);
   if (context.nowMs - state.firstAnnouncedAtMs < ANNOUNCE_PERIOD_MS) return;
   const members = free.slice(0, state.size);
-  const level = Math.min(state.featureLevel, ...members.slice(1).map((member) => announcedLevelOf(state, member)));
-  const proposal = { clusterId: context.freshId, proposer, members, leaseMs: state.leaseMs, ...foundingLevel(level) };
+  const featureLevel = Math.min(
+    state.featureLevel,
+    ...members.slice(1).map((member) => announcedLevelOf(state, member)),
+  );
+  const proposal = { clusterId: context.freshId, proposer, members, leaseMs: state.leaseMs, featureLevel };
   save(state, { type: "proposing", proposal }, effects);
 }
 

@@ -17,14 +17,13 @@ import { ByteReader, ByteWriter, MalformedBytes } from "../../platform/bytes.ts"
 import { isCount } from "../../wire/counts.ts";
 import { objectIn } from "../../wire/json.ts";
 import { isName } from "../../wire/names.ts";
-import { REPLY_MARK_BYTES } from "../operator/addressing.ts";
 import { type BackupHeader, decodeHead, encodeHead } from "./backup-header.ts";
 
 export const BACKUP_VERB = "backup";
 /** The most data in one reply. */
 export const CHUNK_BYTES_MAX = 256 * 1024;
-/** The size of a reply to `read` without its data. A node of the previous release adds a mark. */
-export const DATA_OVERHEAD_BYTES = 1 + REPLY_MARK_BYTES;
+/** The size of a reply to `read` without its data. */
+export const DATA_OVERHEAD_BYTES = 1;
 /** A node answers `open` after this time at the latest. */
 export const OPEN_HOLD_MS = 250;
 

@@ -4,15 +4,10 @@
  * change that the member has made (docs/internals/architecture.md, rule 10).
  *
  * So a request names the incarnation that it is for, and other processes stay silent.
- *
- * A node of the previous release begins each reply to such a request with the mark "@", which the operator removes.
  */
 import type { NodeId } from "../../raft/core/types.ts";
 import { objectIn } from "../../wire/json.ts";
 import type { NodeStatus } from "./node-status.ts";
-
-const MARK = Buffer.from("@");
-export const REPLY_MARK_BYTES = MARK.length;
 
 export interface Addressee {
   readonly id: NodeId;
@@ -29,6 +24,3 @@ export const addressed = (request: Uint8Array, { incarnation }: Addressee): Uint
 /** Returns the incarnation that a request names, or undefined if the request is for every process that receives it. */
 export const incarnationIn = (request: Uint8Array, bytesMax: number): unknown =>
   objectIn(request, bytesMax)?.incarnation;
-
-export const unmarked = (reply: Uint8Array): Uint8Array =>
-  reply[0] === MARK[0] ? reply.subarray(REPLY_MARK_BYTES) : reply;

@@ -17,7 +17,7 @@ import { realClock } from "../../platform/real-clock.ts";
 import { queueMicrotask } from "../../platform/timers.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import { answerFrom, membersErrorOf } from "../../wire/members-messages.ts";
-import { type Addressee, addressed, unmarked } from "./addressing.ts";
+import { type Addressee, addressed } from "./addressing.ts";
 
 export interface OperatorOptions extends Omit<NatsOptions, "servers" | "name"> {
   /** The name of the cluster. */
@@ -91,9 +91,7 @@ export class OperatorChannel {
   /** Sends `verb` to one process, or to all nodes if `to` is null. Replies arrive until the result is called. */
   send(verb: string, to: Addressee | null, bytes: Uint8Array, handlers: ReplyHandlers): () => void {
     const subject = operatorRequest(this.cluster, verb, to?.id ?? null);
-    if (to === null) return this.sendTo(subject, this.newInbox(), bytes, handlers);
-    const onReply = (frame: LinkFrame): void => handlers.onReply({ ...frame, bytes: unmarked(frame.bytes) });
-    return this.sendTo(subject, this.newInbox(), addressed(bytes, to), { ...handlers, onReply });
+    return this.sendTo(subject, this.newInbox(), to === null ? bytes : addressed(bytes, to), handlers);
   }
 
   /** Returns a subject for replies that no client can read. */

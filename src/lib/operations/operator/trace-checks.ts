@@ -79,14 +79,18 @@ const isLockView = shaped<LockView>({
   waiterCount: isCount,
 });
 
+const KEY_FIELDS = { key: isText, bytes: isCount, revision: isCount };
+const isKeyWithText = shaped<KeyView & { text: string }>({ ...KEY_FIELDS, text: isText, isCut: isFlag });
+const isKeyWithoutText = shaped<KeyView & { text: null }>({ ...KEY_FIELDS, text: (text) => text === null });
+
+const isKeyView = (value: unknown): value is KeyView => isKeyWithText(value) || isKeyWithoutText(value);
+
 const isStoreView = shaped<StoreView>({
   namespace: optional(
     shaped<NamespaceView>({ name: isName, bytes: isNumber, quotaBytes: isNumber, all: listOf(isName) }),
   ),
   keyCount: isCount,
-  keys: listOf(
-    shaped<KeyView>({ key: isText, text: orNull(isText), isCut: optional(isFlag), bytes: isCount, revision: isCount }),
-  ),
+  keys: listOf(isKeyView),
   locks: listOf(isLockView),
   leases: listOf(shaped<LeaseView>({ client: isText, ttlMs: isNumber, leftMs: orNull(isNumber) })),
   hasMore: isFlag,

@@ -49,15 +49,14 @@ export interface EntryView {
   readonly name: string;
 }
 
-export interface KeyView {
+/** The beginning of a value, and whether the value goes on after it. A value that is not UTF-8 has no text. */
+export type ValuePreview = { readonly text: string; readonly isCut: boolean } | { readonly text: null };
+
+export type KeyView = ValuePreview & {
   readonly key: string;
-  /** The beginning of the value, or null if the value is not UTF-8. */
-  readonly text: string | null;
-  /** Whether the value goes on after `text`. Nodes of the previous release do not say. */
-  readonly isCut?: boolean;
   readonly bytes: number;
   readonly revision: number;
-}
+};
 
 export interface LockView {
   readonly kind: "lock" | "election" | "once";

@@ -365,7 +365,7 @@ describe("joining an existing cluster", () => {
   test("a node that tries to join under the id of a running member stops with duplicateId, and the member keeps running", () => {
     const lab = formed();
     const second = lab.at(1);
-    const body = { type: "joining", changeIndex: 0 } as const;
+    const body = { type: "joining", changeIndex: 0, featureLevel: 4 } as const;
     second.inbox = [{ from: { id: "n2", incarnation: "other" }, size: 0, leaseMs: 300, body }];
     lab.at(0).inbox = [];
     lab.do({ type: "deliver", to: 1, which: 0, keep: false });

@@ -46,8 +46,9 @@ const FORMED = {
 
 test.each([
   { own: 4, peer: 4, founded: 4 },
-  { own: 4, peer: undefined, founded: undefined },
-  { own: 3, peer: 4, founded: undefined },
+  { own: 5, peer: 4, founded: 4 },
+  { own: 4, peer: 5, founded: 4 },
+  { own: 5, peer: 5, founded: 5 },
 ])("founders at the levels $own and $peer found a cluster with the level $founded", ({ own, peer, founded }) => {
   const proposer = node(a, own);
   proposer.receive(b, { type: "free" }, peer);
@@ -68,8 +69,8 @@ test("a founder begins at the level of the proposal, and accepts none above its 
   founder.receive(a, PROPOSING, 4);
   founder.receive(a, FORMED, 4);
   expect(founder.configuration()).toMatchObject({ featureLevel: 4 });
-  const heldBack = node(b, 3);
-  heldBack.receive(a, PROPOSING, 4);
+  const heldBack = node(b, 4);
+  heldBack.receive(a, PROPOSING, 5);
   expect(heldBack.lastMessage().body).toEqual({ type: "free" });
 });
 

@@ -72,18 +72,6 @@ test.each([
   expect(Buffer.from((await answer).bytes).toString()).toBe("{}");
 });
 
-test.each(["plain", "@plain"])(
-  "the operator accepts a reply with or without the previous release's mark: %s",
-  async (text) => {
-    const nats = new MemoryNats(clock);
-    const link = nats.connect();
-    link.subscribe("graft.graft.operator.manage.n1", ({ reply }) => link.publish(reply, Buffer.from(text)));
-    const channel = new OperatorChannel(nats.connect(), "graft", undefined, clock);
-    const answer = await channel.request("manage", addresseeOf(statusOf("n1")), EMPTY, PATIENCE_MS);
-    expect(Buffer.from(answer).toString()).toBe("plain");
-  },
-);
-
 test("after the leader is replaced by a new node with the same id, an operator's next change succeeds without a retry", async () => {
   const nats = new MemoryNats(clock);
   const link = nats.connect();

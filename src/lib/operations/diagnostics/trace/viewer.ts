@@ -8,7 +8,7 @@ import { configurationIn, knownLeader, type ServerState } from "../../../raft/co
 import { decodeEnvelope } from "../../../raft/driver/apply/envelope.ts";
 import type { Clock } from "../../../raft/ports/clock.ts";
 import { isKvFormat } from "../../../raft/ports/store.ts";
-import type { EntryView, KeyView, LockView, NodeView, StoreView, Viewer } from "../../../raft/ports/trace.ts";
+import type { EntryView, LockView, NodeView, StoreView, ValuePreview, Viewer } from "../../../raft/ports/trace.ts";
 import { type ByteString, byteStringOf, textOf } from "../../../store/keys/bytes.ts";
 import { decodeCommand } from "../../../store/keys/format.ts";
 import type { StoredLease } from "../../../store/leases.ts";
@@ -170,7 +170,7 @@ function storeView(
 }
 
 /** A character has at most four bytes, so one that is cut in half lies beyond the part that is shown. */
-function previewOf(value: Uint8Array, lengthMax: number): Pick<KeyView, "text" | "isCut"> {
+function previewOf(value: Uint8Array, lengthMax: number): ValuePreview {
   if (!isUtf8(value)) return { text: null };
   const text = Buffer.from(value.subarray(0, 4 * lengthMax + 4)).toString();
   return { text: clipped(text, lengthMax), isCut: text.length > lengthMax };
