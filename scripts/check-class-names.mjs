@@ -17,7 +17,7 @@ const CLASS = /\bclass\s+(?!extends\b)([\w$]+)|([\w$]+)\s*=\s*class\s*(?=\{|exte
 
 export function checkClassNames() {
   const publicNames = new Set(textOf("scripts/api", /\.api\.md$/).match(/(?<=^export class )\w+/gm));
-  assert(publicNames.has("GraftError"), "The API reports list no classes.");
+  assert(publicNames.has("GraftError"), "The API report lists no classes.");
   for (const files of [/\.js$/, /\.cjs$/]) {
     const built = [...textOf("dist", files).matchAll(CLASS)].map(([, own, assigned]) => own ?? assigned);
     const renamed = [...publicNames].filter((name) => !built.includes(name));

@@ -1,12 +1,9 @@
-// Produces the package's type declarations and its API reports, both with api-extractor.
+// Produces the package's type declarations and its API report, both with api-extractor.
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Extractor, ExtractorConfig } from "@microsoft/api-extractor";
 import { PACKAGE_ENTRIES } from "./bundles.mjs";
 import { ROOT, runTool, withScratchFolder } from "./project.mjs";
-
-/** The main entry exports all names of the client's entry, which therefore has no report. */
-const REPORTS = { index: "graft-ts", lab: "graft-ts-lab" };
 
 /**
  * The declarations of these packages fail under strict settings or without the DOM library. The few types that our
@@ -136,14 +133,15 @@ export const declarationFiles = (valueNames) =>
  */
 export const rolledUpDeclarations = () => withDeclarationTree(rollUp);
 
-/** Returns the API reports as [file name, text]. They include the types that the API uses without exporting them. */
-export const apiReports = () =>
-  withDeclarationTree((folder) =>
-    Object.entries(REPORTS).map(([name, report]) => {
-      const reportFileName = `${report}.api.md`;
-      const folders = { reportFolder: folder, reportTempFolder: join(folder, "temp") };
-      const apiReport = { enabled: true, reportFileName, includeForgottenExports: true, ...folders };
-      extract(join(folder, declarationOf(PACKAGE_ENTRIES[name])), { apiReport });
-      return [reportFileName, readFileSync(join(folder, reportFileName), "utf8")];
-    }),
-  );
+/**
+ * Returns the text of the API report, which includes the types that the API uses without exporting them. The main entry
+ * exports all names of the other entries, so they need no report.
+ */
+export const apiReport = () =>
+  withDeclarationTree((folder) => {
+    const reportFileName = "graft-ts.api.md";
+    const folders = { reportFolder: folder, reportTempFolder: join(folder, "temp") };
+    const apiReport = { enabled: true, reportFileName, includeForgottenExports: true, ...folders };
+    extract(join(folder, declarationOf(PACKAGE_ENTRIES.index)), { apiReport });
+    return readFileSync(join(folder, reportFileName), "utf8");
+  });
