@@ -11,6 +11,7 @@ const LAYERS = [
   "node",
   "operations",
   "client",
+  "typed-machine",
   "storage",
   "store",
   "nats",
@@ -102,6 +103,32 @@ const CLIENT_LAYERS = [
 
 const clientLayerOf = (path: string) => CLIENT_LAYERS.indexOf(path.split("/")[3] ?? "");
 
+const DRIVER = "src/lib/raft/driver/";
+const DRIVER_LAYERS = [
+  "driver.ts",
+  "driver-parts.ts",
+  "inbox.ts",
+  "shared-appends.ts",
+  "sleep-watch.ts",
+  "slow-votes.ts",
+  "settings-log.ts",
+  "report.ts",
+  "members-report.ts",
+  "handovers",
+  "driver-deps.ts",
+  "requests",
+  "memory",
+  "disk-space.ts",
+  "leadership-offers.ts",
+  "persist.ts",
+  "snapshots",
+  "apply",
+  "driver-errors.ts",
+  "quiet-periods.ts",
+];
+
+const driverLayerOf = (path: string) => DRIVER_LAYERS.indexOf(path.split("/")[4] ?? "");
+
 /** The work of a claim receives a fenced `Kv`, so this file names that type. */
 const isClientException = (from: string, to: string) =>
   from === `${CLIENT}claims/work.ts` && to === `${CLIENT}kv/kv.ts`;
@@ -131,7 +158,10 @@ const FILE_RULES: Record<string, (from: string, to: string) => boolean> = {
   "ports import only the core": (from, to) =>
     within(from, ...lib("raft/ports/")) && !within(to, ...lib("raft/ports/", "raft/core/", "errors.ts")),
   "a client loads nothing of a node": (from, to) =>
-    within(from, ...lib("client/", "store/keys/", "store/machine/")) && within(to, ...lib("raft/driver/", "storage/")),
+    within(from, ...lib("client/", "store/keys/", "store/machine/")) &&
+    within(to, ...lib("raft/driver/", "storage/", "typed-machine/")),
+  "a folder of the driver imports only the folders below it": (from, to) =>
+    within(from, DRIVER) && within(to, DRIVER) && driverLayerOf(to) < driverLayerOf(from),
   "a folder of the client imports only the folders below it": (from, to) =>
     within(from, CLIENT) &&
     within(to, CLIENT) &&
@@ -200,9 +230,10 @@ describe("the source", () => {
     expect(violations(sources)).toEqual([]);
   });
 
-  test("has no folder in src/lib or src/lib/client that is missing from the lists of layers", () => {
+  test("has no folder in src/lib, its client or its driver that is missing from the lists of layers", () => {
     expect(sources.filter(({ path }) => within(path, "src/lib/") && layerOf(path) < 0)).toEqual([]);
     expect(sources.filter(({ path }) => within(path, CLIENT) && clientLayerOf(path) < 0)).toEqual([]);
+    expect(sources.filter(({ path }) => within(path, DRIVER) && driverLayerOf(path) < 0)).toEqual([]);
   });
 
   test("has no folder in src/lab or src/lab/simulator that is missing from the lists of layers", () => {
@@ -252,6 +283,9 @@ describe("the import checks", () => {
     ["src/lib/raft/core/x.ts", 'import { randomInt } from "node:crypto";', "no platform"],
     ["src/lib/raft/ports/x.ts", 'export * from "../driver/inbox.ts";', "ports import only"],
     ["src/lib/raft/driver/x.ts", 'import {\n  x,\n} from "../../wire/codec.ts";', "only the folders below"],
+    ["src/lib/raft/driver/x.ts", 'import "../../typed-machine/command-gate.ts";', "a folder of the library"],
+    ["src/lib/raft/driver/apply/x.ts", 'import "../requests/admission.ts";', "a folder of the driver"],
+    ["src/lib/client/connect.ts", 'import "../typed-machine/driver-port.ts";', "a client loads nothing"],
     ["src/lib/store/x.ts", 'import "../client/graft.ts";', "only the folders below"],
     ["src/lib/client/watch/x.ts", 'import "../claims/claim.ts";', "a folder of the client"],
     ["src/lib/client/claims/x.ts", 'import type { Kv } from "../kv/kv.ts";', "a folder of the client"],

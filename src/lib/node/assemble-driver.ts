@@ -21,6 +21,7 @@ import { BATCH_BYTES_MAX } from "../raft/core/replication.ts";
 import { configurationIn, initialState, type ServerState } from "../raft/core/state.ts";
 import { type Configuration, type Member, sameMember } from "../raft/core/types.ts";
 import { Driver } from "../raft/driver/driver.ts";
+import type { DriverDeps } from "../raft/driver/driver-deps.ts";
 import { ENVELOPE_BYTES_MAX } from "../raft/driver/requests/admission.ts";
 import { SNAPSHOT_CHUNK_BYTES } from "../raft/driver/snapshots/snapshot-manager.ts";
 import type { AppliedBlock } from "../raft/ports/applied.ts";
@@ -29,6 +30,8 @@ import type { MembersHost } from "../raft/ports/members.ts";
 import type { Formation } from "../raft/ports/storage.ts";
 import { ALL_HINTS } from "../raft/ports/transport.ts";
 import { isRejection } from "../store/machine/format.ts";
+import { DriverPort } from "../typed-machine/driver-port.ts";
+import { MachineStart } from "../typed-machine/migration/machine-start.ts";
 import { descentOf } from "../wire/lineage.ts";
 import type { NodeEnvironment, NodeOptions, NodeSizes } from "./environment.ts";
 import type { NodeInspector } from "./inspector.ts";
@@ -71,7 +74,8 @@ export function assembleDriver(
   const { openMemoryMeter } = environment;
   const { id: nodeId, incarnation } = node.self;
   const state = stateOf(node, configuration);
-  node.machine.followLog((index) => entryAt(state.log, index), isFoundedWithMachine(node, configuration));
+  const machineStart = new MachineStart((index) => entryAt(state.log, index));
+  node.machine.followLog(machineStart, isFoundedWithMachine(node, configuration));
   const randomHex = (): string => environment.randomHex();
   const boot = randomHex();
   const bus = createEventBus({ link: node.link, clusterName, nodeId, log: warningsOf(node.options) });
@@ -119,10 +123,8 @@ export function assembleDriver(
     }),
     listener: openService(node, clusterId, rivals),
     stateMachine: node.machine,
-    commandNames: node.own?.commandNames,
+    typedMachine: typedMachineOf(node),
     onHandlerTime: (handler, tookMs) => node.inspector.cpuWaits.noteHandler(handler, tookMs),
-    announcedByAll: environment.announcedByAll,
-    hasRunWithoutMachine: node.options.hasAlwaysHadMachine === false,
     coordinator: (host) => {
       coordinator = new StoreCoordinator({
         host,
@@ -168,6 +170,13 @@ export function assembleDriver(
     index: () => driver.stateIndex,
   });
   return { driver, tracing };
+}
+
+function typedMachineOf({ own, options, environment }: NodeParts): DriverDeps["typedMachine"] {
+  const names = own?.commandNames;
+  const { announcedByAll } = environment;
+  const hasRunWithoutMachine = options.hasAlwaysHadMachine === false;
+  return names && ((host) => new DriverPort({ ...host, names, announcedByAll, hasRunWithoutMachine }));
 }
 
 function isFoundedWithMachine({ options, storage, self }: NodeParts, { voters }: Configuration): boolean {

@@ -1,6 +1,7 @@
 /** Runs a user's typed state machine on the nodes, with the virtual clock and randomness of the application. */
-import type { OutcomeRun } from "../../../lib/raft/ports/outcomes.ts";
+
 import type { MachineDefinition } from "../../../lib/store/machine/definition.ts";
+import type { OutcomeRun } from "../../../lib/store/machine/outcomes.ts";
 import { TypedMachine } from "../../../lib/store/machine/typed-machine.ts";
 import type { RunRecord } from "./record.ts";
 import { ReplicaProcess } from "./replica.ts";

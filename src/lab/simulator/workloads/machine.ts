@@ -9,8 +9,8 @@
 import type { Graft } from "../../../lib/client/graft.ts";
 import { codeOf, isGraftError } from "../../../lib/errors.ts";
 import type { Index } from "../../../lib/raft/core/types.ts";
-import type { OutcomeRun } from "../../../lib/raft/ports/outcomes.ts";
 import { defineMachine } from "../../../lib/store/machine/definition.ts";
+import type { OutcomeRun } from "../../../lib/store/machine/outcomes.ts";
 import { TypedMachine } from "../../../lib/store/machine/typed-machine.ts";
 import { times } from "../../workload/greedy/load-client.ts";
 import { Loops, type Workload, type WorkloadDeps } from "./workload.ts";

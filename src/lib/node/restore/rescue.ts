@@ -24,7 +24,6 @@ import { sameMember } from "../../raft/core/types.ts";
 import { CheckedStateMachine } from "../../raft/driver/apply/checked-state-machine.ts";
 import { Sessions } from "../../raft/driver/apply/sessions.ts";
 import { latestChunks } from "../../raft/driver/snapshots/snapshot-manager.ts";
-import type { NamedStateMachine } from "../../raft/ports/command-names.ts";
 import type { FileSystem } from "../../storage/file-system.ts";
 import { takeLock } from "../../storage/open-storage.ts";
 import { type FolderContents, readFolder } from "../../storage/read-folder.ts";
@@ -35,9 +34,11 @@ import {
   unfinishedRescueName,
 } from "../../storage/restore-marker.ts";
 import { folderUnreadable, needingSpace, onDisk } from "../../storage/storage-errors.ts";
+import type { NamedStateMachine } from "../../store/machine/command-names.ts";
 import { isMachineDefinition, type MachineDefinition } from "../../store/machine/definition.ts";
 import { mayOpen } from "../../store/machine/folder-marker.ts";
 import { Store } from "../../store/store.ts";
+import { MachineStart } from "../../typed-machine/migration/machine-start.ts";
 import { must } from "../option-checks.ts";
 import { type LoadedMachine, loadMachine, machineUrl, wrongKind } from "../state-machine-module.ts";
 import { duringStep } from "./disk-failure.ts";
@@ -204,7 +205,8 @@ async function replay(
   const { base, entries, formation, identity } = recovered;
   const self = { id: identity.nodeId, incarnation: identity.incarnation };
   const isFounder = formation?.configuration.voters.some((voter) => sameMember(voter, self)) === true;
-  sessions.followLog((index) => entries[index - base.index - 1], isFounder && !wasStore && latest === null);
+  const machineStart = new MachineStart((index) => entries[index - base.index - 1]);
+  sessions.followLog(machineStart, isFounder && !wasStore && latest === null);
   for (const entry of entries) {
     const { index } = entry;
     try {

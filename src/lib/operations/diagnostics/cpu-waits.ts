@@ -9,7 +9,7 @@
  * time is named in place of the CPU.
  */
 import { SLOW_SYNC_MS } from "../../raft/core/extensions/sync-time.ts";
-import type { HandlerName } from "../../raft/driver/slow-calls.ts";
+import type { HandlerName } from "../../raft/driver/apply/slow-calls.ts";
 import type { CpuShortage, SlowHandler } from "../operator/node-status.ts";
 import type { TimeSpan } from "./leader-change/stalls.ts";
 

@@ -5,8 +5,8 @@
  * Invariant: the message is never logged, because it can quote the input or the state.
  */
 import { types } from "node:util";
+import type { HandlerName } from "../../raft/driver/apply/slow-calls.ts";
 import { QuietPeriods } from "../../raft/driver/quiet-periods.ts";
-import type { HandlerName } from "../../raft/driver/slow-calls.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { Logger } from "../../raft/ports/log.ts";
 import { textPropertyOf } from "../../thrown-value.ts";

@@ -9,7 +9,7 @@
  * - A new member starts in `learners` and becomes a voter once it has caught up, so it never delays a commit.
  * - A responsive voter is removed only if a majority of the remaining voters responds. Otherwise neither this change
  *   nor any later one could be committed. A response does not prove that a voter can store an entry, so the driver
- *   checks that before it submits a removal (`driver/requests/removal-checks.ts`).
+ *   checks that before it submits a removal (`driver/handovers/removal-checks.ts`).
  * - A leader that is not in the new `voters` steps down when that configuration is committed.
  */
 

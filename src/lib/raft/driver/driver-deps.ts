@@ -3,10 +3,10 @@
 import type { GraftError } from "../../errors.ts";
 import type { Effect, Lease } from "../core/effect.ts";
 import type { ServerState } from "../core/state.ts";
+import type { NodeId } from "../core/types.ts";
 import type { AppliedBlock } from "../ports/applied.ts";
 import type { ClientListener } from "../ports/client-listener.ts";
 import type { Clock, WallClock } from "../ports/clock.ts";
-import type { CommandNames } from "../ports/command-names.ts";
 import type { ApplyObserver } from "../ports/divergence.ts";
 import type { LeaderChangeObserverFactory } from "../ports/leader-change.ts";
 import type { Logger } from "../ports/log.ts";
@@ -15,9 +15,12 @@ import type { Storage } from "../ports/storage.ts";
 import type { Coordinator, CoordinatorHost } from "../ports/store.ts";
 import type { StepTracer } from "../ports/trace.ts";
 import type { Transport, TransportIdentity } from "../ports/transport.ts";
+import type { TypedMachinePort } from "../ports/typed-machine.ts";
 import type { Sessions } from "./apply/sessions.ts";
+import type { HandlerTimeListener, SlowCalls } from "./apply/slow-calls.ts";
+import type { StateMachineHost } from "./apply/state-machine-host.ts";
 import type { MemoryGuardPorts } from "./memory/memory-guard.ts";
-import type { HandlerTimeListener } from "./slow-calls.ts";
+import type { PendingProposals } from "./requests/pending-proposals.ts";
 
 /** The effect with which the core reports a change of role, term or leader. */
 export type Announcement = Extract<Effect, { type: "announce" }>;
@@ -45,6 +48,20 @@ export interface DriverObserver {
   onStopped(error: GraftError | null): void;
 }
 
+/** The parts of the driver that the implementation of `TypedMachinePort` may use. */
+export interface TypedMachineHost {
+  readonly state: ServerState;
+  readonly clock: Pick<Clock, "nowMs">;
+  readonly log: Logger;
+  readonly requests: PendingProposals;
+  readonly host: StateMachineHost;
+  readonly sessions: Sessions;
+  readonly slowCalls: SlowCalls | null;
+  isDiskFull(): boolean;
+  requestDrain(): void;
+  transferLeadership(to: NodeId, by: "diverged"): Promise<void>;
+}
+
 export interface DriverDeps {
   readonly state: ServerState;
   readonly identity: TransportIdentity;
@@ -55,13 +72,9 @@ export interface DriverDeps {
   readonly stateMachine: Sessions;
   /** Creates the coordinator of the store in `stateMachine`. */
   readonly coordinator: (host: CoordinatorHost) => Coordinator;
-  /** Present if the user's state machine is a typed one. `state.preferences` must then hold its announcement. */
-  readonly commandNames?: CommandNames | undefined;
+  /** Present if the user's state machine is a typed one. */
+  readonly typedMachine?: ((host: TypedMachineHost) => TypedMachinePort) | undefined;
   readonly onHandlerTime?: HandlerTimeListener | undefined;
-  /** Returns an announcement of commands that every member has made outside the protocol. See `CommandGate`. */
-  readonly announcedByAll?: (() => string) | undefined;
-  /** Whether a node without the typed state machine has used this data folder. See `StateComparison`. */
-  readonly hasRunWithoutMachine?: boolean;
   /** The number of entries between two snapshots. Large entries trigger a snapshot sooner. */
   readonly snapshotEvery: number;
   /** The maximum size of a snapshot chunk on the wire. The default is SNAPSHOT_CHUNK_BYTES. */

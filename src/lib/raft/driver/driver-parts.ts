@@ -5,26 +5,22 @@ import type { Event } from "../core/event.ts";
 import { termAt } from "../core/log.ts";
 import type { Message } from "../core/message.ts";
 import type { NodeId } from "../core/types.ts";
-import type { CommandNames } from "../ports/command-names.ts";
 import type { LeaderChangeObserver } from "../ports/leader-change.ts";
 import type { Coordinator } from "../ports/store.ts";
+import type { TypedMachinePort } from "../ports/typed-machine.ts";
 import { AppliedBlocks } from "./apply/applied-blocks.ts";
+import { SlowCalls } from "./apply/slow-calls.ts";
 import { StateMachineHost } from "./apply/state-machine-host.ts";
 import { DiskSpace } from "./disk-space.ts";
 import type { DriverDeps } from "./driver-deps.ts";
 import { withErrorCode } from "./driver-errors.ts";
-import { Handovers } from "./handovers.ts";
+import { Handovers } from "./handovers/handovers.ts";
 import { LeadershipOffers } from "./leadership-offers.ts";
 import { MemoryGuard } from "./memory/memory-guard.ts";
-import { StateComparison } from "./migration/state-comparison.ts";
 import { Persister } from "./persist.ts";
 import { Admission } from "./requests/admission.ts";
 import { ClientIds } from "./requests/client-ids.ts";
-import { CommandGate } from "./requests/command-gate.ts";
-import { CommandTrials } from "./requests/command-trials.ts";
-import { EarlyQueries } from "./requests/early-queries.ts";
 import { PendingProposals } from "./requests/pending-proposals.ts";
-import { SlowCalls } from "./slow-calls.ts";
 import { SlowVotes } from "./slow-votes.ts";
 import { SnapshotManager } from "./snapshots/snapshot-manager.ts";
 import { SnapshotRepair } from "./snapshots/snapshot-repair.ts";
@@ -36,8 +32,6 @@ const damagedSnapshot = ({ values }: GraftError): string =>
   `${values.file} is damaged at byte ${values.offset}: the node replaces it with a new snapshot of its state in memory; check the disk`;
 
 const LEADERSHIP_NOT_TAKEN = "the disk is full, and the node that was offered leadership did not take over";
-
-const STATE_HOLDER_NOT_LEADING = "a node that has the prevailing state did not take over leadership";
 
 /** The calls that the parts make to the driver. */
 export interface DriverHooks {
@@ -59,12 +53,6 @@ interface DiskParts {
   readonly slowVotes: SlowVotes;
 }
 
-interface TypedParts {
-  readonly names: CommandNames;
-  readonly gate: CommandGate;
-  readonly comparison: StateComparison;
-}
-
 export interface DriverParts extends DiskParts {
   readonly admission: Admission;
   readonly requests: PendingProposals;
@@ -73,14 +61,13 @@ export interface DriverParts extends DiskParts {
   readonly handovers: Handovers;
   readonly memory: MemoryGuard | null;
   /** Null unless the user's state machine is a typed one. */
-  readonly comparison: StateComparison | null;
-  readonly gate: CommandGate | null;
+  readonly typed: TypedMachinePort | null;
   readonly leaderChanges: LeaderChangeObserver | null;
   nextRequestId(): number;
 }
 
 export function createDriverParts(deps: DriverDeps, hooks: DriverHooks): DriverParts {
-  const { state, clock, log, commandNames: names, stateMachine: sessions } = deps;
+  const { state, clock, log, stateMachine: sessions } = deps;
   // Request ids start at a different value in each run. Otherwise the leader's late answer to a read from before a
   // restart could confirm a new read.
   let lastRequestId = (state.random.seed >>> 0) * 2 ** 20;
@@ -119,16 +106,24 @@ export function createDriverParts(deps: DriverDeps, hooks: DriverHooks): DriverP
       (state.role.name === "leader" || state.applyLag?.isReplaying === false),
     requestPoll: hooks.requestDrain,
   });
-  const parts = { requests, host, coordinator, snapshots, diskSpace, memory };
-  const trialDeps = { state, clock, requests, host, sessions, slowCalls, isDiskFull: () => diskSpace.full };
-  const typed = names === undefined ? null : createTypedParts(deps, hooks, host, names);
+  const typed =
+    deps.typedMachine?.({
+      state,
+      clock,
+      log,
+      requests,
+      host,
+      sessions,
+      slowCalls,
+      isDiskFull: () => diskSpace.full,
+      requestDrain: hooks.requestDrain,
+      transferLeadership: hooks.transferLeadership,
+    }) ?? null;
+  const parts = { requests, host, coordinator, snapshots, diskSpace, memory, typed };
   const admission = new Admission({
     ...parts,
     state,
     clock,
-    gate: typed?.gate ?? null,
-    trials: typed && new CommandTrials({ ...trialDeps, ...typed }),
-    earlyQueries: typed && new EarlyQueries({ state, clock, requests, ...typed }),
     hasOwnMachine: sessions.hasOwnMachine,
     clientIds: new ClientIds(deps.identity.clusterId, deps.randomHex),
     leader: hooks.announcedLeader,
@@ -144,8 +139,6 @@ export function createDriverParts(deps: DriverDeps, hooks: DriverHooks): DriverP
   return {
     ...parts,
     admission,
-    comparison: typed?.comparison ?? null,
-    gate: typed?.gate ?? null,
     persister,
     snapshotRepair,
     slowVotes,
@@ -153,31 +146,6 @@ export function createDriverParts(deps: DriverDeps, hooks: DriverHooks): DriverP
     leaderChanges,
     nextRequestId,
   };
-}
-
-function createTypedParts(
-  deps: DriverDeps,
-  hooks: DriverHooks,
-  host: StateMachineHost,
-  names: CommandNames,
-): TypedParts {
-  const { state, clock, log, announcedByAll, hasRunWithoutMachine = false } = deps;
-  const offerLeadership = (to: NodeId): void => {
-    hooks.transferLeadership(to, "diverged").catch((err: unknown) => log.info({ err, to }, STATE_HOLDER_NOT_LEADING));
-  };
-  const { requestDrain } = hooks;
-  const comparison = new StateComparison({
-    state,
-    clock,
-    log,
-    names,
-    host,
-    hasRunWithoutMachine,
-    requestDrain,
-    offerLeadership,
-  });
-  const gate = new CommandGate({ state, clock, names, comparison, announcedByAll });
-  return { names, gate, comparison };
 }
 
 function createDiskParts(deps: DriverDeps, hooks: DriverHooks, host: StateMachineHost): DiskParts {

@@ -22,7 +22,7 @@ import { diskIsStalled } from "../core/extensions/sync-time.ts";
 import { captureBeforeStep, checkState, checkStep } from "../core/invariants.ts";
 import { changeAt } from "../core/log.ts";
 import { mayJoin } from "../core/membership.ts";
-import type { Message } from "../core/message.ts";
+import type { HeartbeatAck, Message } from "../core/message.ts";
 import { configurationIn, roleStatus } from "../core/state.ts";
 import { step } from "../core/step.ts";
 import { hasSentTimeoutNow } from "../core/transfer.ts";
@@ -121,7 +121,7 @@ export class Driver {
     if (message.body.type === "heartbeat") this.#counters.heartbeats += 1;
     if (this.#parts.diskSpace.shouldDrop(message) || this.#parts.slowVotes.shouldDrop(message)) return;
     this.#parts.diskSpace.hear(message);
-    this.#parts.gate?.hear(message);
+    this.#parts.typed?.hear(message);
     this.#inbox.push({ type: "receive", message });
   }
 
@@ -136,11 +136,12 @@ export class Driver {
 
   #drain({ events, nowMs, firedAtMs }: Drained<Event>): void {
     const { state } = this.#deps;
-    const { admission, requests, host, coordinator, persister, diskSpace, handovers, leaderChanges } = this.#parts;
+    const { admission, requests, host, coordinator, persister, diskSpace, handovers, typed, leaderChanges } =
+      this.#parts;
     this.#runGuarded(() => {
       leaderChanges?.beat(nowMs);
       host.beginTurn();
-      admission.beforeDrain();
+      typed?.beforeDrain();
       this.#checkWallClock(nowMs);
       for (const event of events) this.#step(event, nowMs);
       // This follows the events, so that the core does not take a write that has waited for space for one that hangs.
@@ -156,11 +157,11 @@ export class Driver {
       handovers.poll();
       this.#settings.logChanges();
       requests.expire(nowMs);
-      this.#parts.comparison?.poll();
+      typed?.afterDrain();
       admission.afterDrain();
       this.#inbox.wakeAt(Math.min(state.wakeAtMs, requests.expiresAtMs, coordinator.wakeAtMs), nowMs);
       this.#parts.snapshots.poll(nowMs);
-      this.#parts.snapshots.dropCommands();
+      this.#parts.snapshots.dropEntries(typed?.obsoleteIndex ?? 0);
       this.#parts.snapshotRepair.poll(nowMs);
       diskSpace.watch();
       this.#deps.afterDrain?.(nowMs, diskSpace.full);
@@ -248,11 +249,35 @@ export class Driver {
     if (message.body.type === "timeoutNow") this.#updateListener();
     if (message.body.type === "heartbeat") this.#counters.heartbeats += 1;
     this.#deps.tracer?.sent(message);
-    const { handovers, memory, comparison, gate } = this.#parts;
-    const marked = withFeatureLevel(this.#deps.state, message);
-    const withCommands = gate?.withCommonCommands(marked) ?? marked;
-    const withMemory = memory?.withReport(withCommands) ?? withCommands;
-    this.#deps.transport.send(handovers.withSafeWaiver(comparison?.withReport(withMemory) ?? withMemory));
+    this.#deps.transport.send(this.#completed(message));
+  }
+
+  /** Returns a message of the core as it must be sent, with what only the driver knows. */
+  #completed(message: Message): Message {
+    const { state } = this.#deps;
+    const { handovers, typed } = this.#parts;
+    const { body } = message;
+    switch (body.type) {
+      case "heartbeat":
+        return withFeatureLevel(state, { ...message, body: { ...body, ...typed?.heartbeatFields() } });
+      case "heartbeatAck":
+        return { ...message, body: this.#completedAck(body) };
+      case "voteResponse":
+        return { ...message, body: handovers.withSafeWaiver(body) };
+      default:
+        return withFeatureLevel(state, message);
+    }
+  }
+
+  #completedAck(ack: HeartbeatAck): HeartbeatAck {
+    const { memory, typed } = this.#parts;
+    if (ack.status === undefined) return ack;
+    const status = {
+      ...ack.status,
+      ...(memory !== null && { memoryPercent: memory.lastPercent }),
+      ...typed?.statusFields(ack.status),
+    };
+    return { ...ack, status, priority: typed?.yieldsPriority === true ? 0 : ack.priority };
   }
 
   #apply(entries: readonly Entry[]): void {

@@ -10,10 +10,10 @@
  * - The first outcome builds only what differs from the node's own state, so a node needs no room for a second copy.
  */
 import type { Index } from "../../raft/core/types.ts";
-import type { OutcomeId } from "../../raft/ports/outcomes.ts";
 import { applyDelta } from "./delta.ts";
 import type { Json } from "./json.ts";
 import { decodeOutcome, decodePart, isSameId, type LoggedPart, NO_OUTCOME } from "./outcome-format.ts";
+import type { OutcomeId } from "./outcomes.ts";
 import { type ChainSnapshot, SnapshotReader } from "./snapshot.ts";
 
 const decoder = new TextDecoder();

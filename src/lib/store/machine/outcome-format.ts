@@ -13,7 +13,7 @@
  * base zero, and its change is the whole state in the format of `snapshot.ts`.
  */
 import { readU32, readU64, writeU64 } from "../../raft/ports/big-endian.ts";
-import type { OutcomeId } from "../../raft/ports/outcomes.ts";
+import type { OutcomeId } from "./outcomes.ts";
 
 export const NO_OUTCOME: OutcomeId = { term: 0, serial: 0 };
 

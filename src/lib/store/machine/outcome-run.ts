@@ -1,12 +1,12 @@
 /** The leader's side of outcomes: runs commands on the state at the end of its log, and encodes what they did. */
 import type { Term } from "../../raft/core/types.ts";
-import type { CommandOutcome, OutcomeEntries, OutcomeId, OutcomeRun } from "../../raft/ports/outcomes.ts";
 import { rejected } from "./calls.ts";
 import { diff, jsonBytesOf } from "./diff.ts";
 import { encodeMachineResult, type Problem } from "./format.ts";
 import type { Json } from "./json.ts";
 import { changedState, type OutcomeChain } from "./outcome-chain.ts";
 import { encodeOutcome, encodePart, isSameId, NO_OUTCOME } from "./outcome-format.ts";
+import type { CommandOutcome, OutcomeEntries, OutcomeId, OutcomeRun } from "./outcomes.ts";
 import { writeSnapshot } from "./snapshot.ts";
 
 /** The largest change of one command, as JSON. Each node holds all of it in memory, and applies it in one step. */

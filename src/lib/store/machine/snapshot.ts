@@ -18,11 +18,11 @@
 import { GraftError, isRecord } from "../../errors.ts";
 import { jsonOrUndefined } from "../../platform/json.ts";
 import type { Index } from "../../raft/core/types.ts";
-import type { OutcomeId } from "../../raft/ports/outcomes.ts";
 import { isNumber, shaped } from "../../wire/json-checks.ts";
 import { ArrayBuilder, ObjectBuilder } from "./container-builder.ts";
 import { isHandlerName } from "./definition.ts";
 import { isJsonArray, type Json } from "./json.ts";
+import type { OutcomeId } from "./outcomes.ts";
 
 interface ChainHeader {
   readonly head: OutcomeId;

@@ -3,7 +3,7 @@
  * file loads Immer, so other files import it with `import()`.
  *
  * Only the leader runs a command (`outcome-run.ts`), and every node applies its outcome (`outcome-chain.ts`). `apply`
- * runs the commands that a log from below feature level 4 holds (`raft/driver/migration`).
+ * runs the commands that a log from below feature level 4 holds (`typed-machine/migration`).
  *
  * Invariant: `apply` throws, and so stops the node, only for a well-formed command whose name this node does not
  * know, or which fails for a reason that depends on the host. Other nodes may execute that command, so skipping it
@@ -11,15 +11,15 @@
  */
 import { invalidOption, reasonOf } from "../../errors.ts";
 import type { Index, Term } from "../../raft/core/types.ts";
-import type { CommandNames, NamedStateMachine } from "../../raft/ports/command-names.ts";
-import type { OutcomeEntries, OutcomeId, OutcomeRun } from "../../raft/ports/outcomes.ts";
 import { announcementOf, commonAnnouncement, hashOfName } from "./announcement.ts";
 import { type Handler, rejected, runMachineCommand, runQuery } from "./calls.ts";
+import type { CommandNames, NamedStateMachine } from "./command-names.ts";
 import type { InputSchema, MachineDefinition } from "./definition.ts";
 import { type CallKind, decodeCall, decodeInUse, encodeMachineResult } from "./format.ts";
 import { canonicalJson, type Json } from "./json.ts";
 import { OutcomeChain } from "./outcome-chain.ts";
 import { ChainRun, firstOutcome, type RunCommand } from "./outcome-run.ts";
+import type { OutcomeEntries, OutcomeId, OutcomeRun } from "./outcomes.ts";
 import { readSnapshot, writeSnapshot } from "./snapshot.ts";
 
 const WAY_BACK =

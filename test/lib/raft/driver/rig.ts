@@ -29,12 +29,13 @@ import type {
 } from "../../../../src/lib/raft/driver/driver-deps.ts";
 import type { ClientRequest, ClientResponse } from "../../../../src/lib/raft/ports/client-listener.ts";
 import type { Clock, WallClock } from "../../../../src/lib/raft/ports/clock.ts";
-import type { CommandNames, NamedStateMachine } from "../../../../src/lib/raft/ports/command-names.ts";
 import type { Logger } from "../../../../src/lib/raft/ports/log.ts";
 import type { OpenMemoryMeter } from "../../../../src/lib/raft/ports/memory.ts";
 import type { Storage } from "../../../../src/lib/raft/ports/storage.ts";
 import type { Transport } from "../../../../src/lib/raft/ports/transport.ts";
+import type { NamedStateMachine } from "../../../../src/lib/store/machine/command-names.ts";
 import { Store } from "../../../../src/lib/store/store.ts";
+import { DriverPort } from "../../../../src/lib/typed-machine/driver-port.ts";
 import { VirtualClock } from "../../../support/virtual-clock.ts";
 import { FakeListener } from "./fake-listener.ts";
 import { FakeStorage, newDisk } from "./fake-storage.ts";
@@ -110,7 +111,7 @@ export interface Requested {
   readonly answers: ClientResponse[];
 }
 
-export interface DriverSpec extends Pick<RigOptions, "featureLevel" | "preferences" | "announcedByAll"> {
+export interface DriverSpec extends Pick<RigOptions, "featureLevel" | "preferences"> {
   readonly id: NodeId;
   /** The number of voters, which are named n1, n2 and so on. */
   readonly size: number;
@@ -119,7 +120,7 @@ export interface DriverSpec extends Pick<RigOptions, "featureLevel" | "preferenc
   readonly storage: Storage;
   readonly listener: FakeListener;
   readonly stateMachine: Sessions;
-  readonly commandNames?: CommandNames | undefined;
+  readonly typedMachine?: DriverDeps["typedMachine"];
   readonly memory?: DriverDeps["memory"];
   /** The number of entries between snapshots. By default no snapshots are taken. */
   readonly snapshotEvery?: number;
@@ -200,7 +201,10 @@ export class Rig {
       snapshotEvery = Infinity,
       leaseMs = 0,
       clusterId = "c-id",
+      announcedByAll,
+      hasRunWithoutMachine = false,
     } = options;
+    const names = options.typedMachine?.commandNames;
     this.storage = new FakeStorage(newDisk(hardState), this.journal);
     const { driver, state } = makeDriver({
       ...options,
@@ -212,8 +216,7 @@ export class Rig {
       listener: this.clientListener,
       stateMachine: new Sessions(options.typedMachine ?? this.machine, this.store),
       memory: options.openMemoryMeter && { openMeter: options.openMemoryMeter, store: this.store },
-      commandNames: options.typedMachine?.commandNames,
-      announcedByAll: options.announcedByAll,
+      typedMachine: names && ((host) => new DriverPort({ ...host, names, announcedByAll, hasRunWithoutMachine })),
       snapshotEvery,
       leaseMs,
       clusterId,

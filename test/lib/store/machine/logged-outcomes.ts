@@ -1,5 +1,5 @@
 /** Collects the entries of an outcome. */
-import type { OutcomeEntries } from "../../../../src/lib/raft/ports/outcomes.ts";
+import type { OutcomeEntries } from "../../../../src/lib/store/machine/outcomes.ts";
 
 export function entriesOf(entries: OutcomeEntries): { parts: Uint8Array[]; last: Uint8Array } {
   if (entries instanceof Uint8Array) return { parts: [], last: entries };

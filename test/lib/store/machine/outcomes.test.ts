@@ -1,13 +1,13 @@
 /** A node that applies a logged outcome gets exactly the state that the leader's handler has left. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { OutcomeRun } from "../../../../src/lib/raft/ports/outcomes.ts";
 import { defineMachine } from "../../../../src/lib/store/machine/definition.ts";
 import { applyDelta } from "../../../../src/lib/store/machine/delta.ts";
 import { diff, jsonBytesOf } from "../../../../src/lib/store/machine/diff.ts";
 import { decodeMachineResult, encodeCall } from "../../../../src/lib/store/machine/format.ts";
 import { canonicalJson } from "../../../../src/lib/store/machine/json.ts";
 import { CHANGE_BYTES_MAX } from "../../../../src/lib/store/machine/outcome-run.ts";
+import type { OutcomeRun } from "../../../../src/lib/store/machine/outcomes.ts";
 import { TypedMachine } from "../../../../src/lib/store/machine/typed-machine.ts";
 import { repeats } from "../../../support/repeats.ts";
 import { entriesOf } from "./logged-outcomes.ts";

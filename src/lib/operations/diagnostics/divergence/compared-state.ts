@@ -3,11 +3,13 @@
  * state machine qualifies only if equal states give equal snapshots, because anything else would raise false alarms.
  * Sessions are left out: they hold only results, which are compared when they are produced.
  */
+
 import type { Index } from "../../../raft/core/types.ts";
 import { CheckedStateMachine, type SnapshotStream } from "../../../raft/driver/apply/checked-state-machine.ts";
-import { hasReplicatedState, type NamedStateMachine } from "../../../raft/ports/command-names.ts";
 import type { StatePart } from "../../../raft/ports/divergence.ts";
 import type { SnapshotStore } from "../../../raft/ports/snapshots.ts";
+import { hasReplicatedState } from "../../../raft/ports/typed-machine.ts";
+import type { NamedStateMachine } from "../../../store/machine/command-names.ts";
 import type { Store } from "../../../store/store.ts";
 
 export interface ComparedState {

@@ -61,6 +61,9 @@ const CLIENT_COMMAND_TAG = (3 << 3) | 2;
 /** The LoggedCommand whose body is `register_client`. */
 const REGISTER_CLIENT = Uint8Array.of((4 << 3) | 2, 0);
 
+export type WriteRequest = Exclude<ClientRequest, { type: "read" }>;
+export type ProposeRequest = Extract<ClientRequest, { type: "propose" }>;
+
 /** A command's place in its session. */
 export interface SessionPlace {
   readonly clientId: number;
@@ -77,13 +80,21 @@ export interface OutcomeEnvelope extends SessionPlace {
 export type CommandEnvelope =
   /** At feature level 1 a registration holds no id. */
   | { readonly type: "register"; readonly clientId: number | null; readonly namespace?: string }
-  | Extract<ClientRequest, { type: "propose" }>
+  | ProposeRequest
   | { readonly type: "leader" | "logged"; readonly command: Uint8Array }
   | OutcomeEnvelope
   | { readonly type: "outcomePart"; readonly part: Uint8Array };
 
+/** Returns the envelope if it holds a command of the namespace `default`, which alone has the state machine. */
+export const commandIn = (envelope: CommandEnvelope | null): ProposeRequest | null =>
+  envelope?.type === "propose" && envelope.namespace === undefined ? envelope : null;
+
+/** Whether the command goes to the application's state machine, typed or of bytes, and not to the built-in store. */
+export const isForStateMachine = ({ pipelining }: ProposeRequest): boolean =>
+  (pipelining?.target ?? "machine") === "machine";
+
 /** Copies a request into the envelope that the log stores. A request of a namespace must be an extended command. */
-export function encodeEnvelope(request: Exclude<ClientRequest, { type: "read" }>): Uint8Array {
+export function encodeEnvelope(request: WriteRequest): Uint8Array {
   if (request.namespace !== undefined && (request.type === "register" || request.pipelining?.target !== "extended"))
     throw new TypeError("only envelope 7 can hold a namespace");
   if (request.type === "register") return Uint8Array.of(REGISTER);

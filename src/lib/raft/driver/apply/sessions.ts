@@ -12,17 +12,16 @@
  * A registration entry holds the client's id. At feature level 1 it holds none, and its index serves as the id (see
  * `client-ids.ts`).
  *
- * Until a typed state machine has started (`migration/machine-start.ts`), a node with its module has the same state and
+ * Until a typed state machine has started (`StartRule`), a node with its module has the same state and
  * writes the same snapshots as a node without. A node without the module stops at the start, so it never holds a state
  * that lacks the machine's.
  *
  * `session.ts` holds the rules of one session, and `session-table.ts` those of their expiry.
  */
+
 import { GraftError, reasonError } from "../../../errors.ts";
-import type { Entry } from "../../core/entry.ts";
 import type { Index } from "../../core/types.ts";
-import { type ClientRequest, type ClientResponse, failureResponse } from "../../ports/client-listener.ts";
-import { type CommandNames, hasReplicatedState, type NamedStateMachine } from "../../ports/command-names.ts";
+import { type ClientResponse, failureResponse } from "../../ports/client-listener.ts";
 import {
   DEFAULT_NAMESPACE,
   isKvFormat,
@@ -32,22 +31,32 @@ import {
   type StoreBacklog,
   unknownNamespace,
 } from "../../ports/store.ts";
-import { EarlyCommands, isMachineRecord, looksTyped } from "../migration/machine-start.ts";
+import {
+  hasReplicatedState,
+  looksTyped,
+  type OwnStateMachine,
+  type StartRule,
+  type TypedState,
+} from "../../ports/typed-machine.ts";
 import { CheckedStateMachine, type SnapshotStream } from "./checked-state-machine.ts";
-import { type CommandEnvelope, decodeEnvelope, type OutcomeEnvelope } from "./envelope.ts";
+import {
+  type CommandEnvelope,
+  decodeEnvelope,
+  isForStateMachine,
+  type OutcomeEnvelope,
+  type ProposeRequest,
+} from "./envelope.ts";
 import { Session } from "./session.ts";
 import { SessionTable } from "./session-table.ts";
 import { encodeSessions, encodeStore, SectionReader, type SnapshotVersion } from "./snapshot-sections.ts";
 
 const NOTHING = new Uint8Array();
 
-type Command = Extract<ClientRequest, { type: "propose" }>;
-
 export class Sessions {
   /** The application's state machine, if it has one. */
   readonly #own: CheckedStateMachine | null;
   /** The same machine, if it is a typed one. */
-  readonly #typed: CommandNames | null;
+  readonly #typed: TypedState | null;
   /** Stands in for the state machine while none has started. */
   readonly #keys: CheckedStateMachine;
   readonly #store: ReplicatedStore;
@@ -59,10 +68,10 @@ export class Sessions {
   #started: CheckedStateMachine | null;
   /** Whether `#keys` was used. Version 1 has only one section, so it cannot hold both them and a state machine. */
   #hasKeys = false;
-  /** If this is null, every typed command starts the machine. */
-  #earlyCommands: EarlyCommands | null = null;
+  /** Until `followLog`, every typed command starts the machine. */
+  #startRule: StartRule = { startsWith: (_entry, _index, hasModule) => hasModule };
 
-  constructor(stateMachine: NamedStateMachine | null, store: ReplicatedStore) {
+  constructor(stateMachine: OwnStateMachine | null, store: ReplicatedStore) {
     this.#own = stateMachine && new CheckedStateMachine(stateMachine);
     this.#typed = stateMachine?.commandNames ?? null;
     this.#keys = new CheckedStateMachine(store.kv);
@@ -71,11 +80,11 @@ export class Sessions {
   }
 
   /**
-   * Gives access to the log that will be applied. `isFoundedWithMachine` says that the log is applied from its first
+   * Sets the rule for the log that will be applied. `isFoundedWithMachine` says that the log is applied from its first
    * entry, and that the cluster is known to have had the node's state machine from then on.
    */
-  followLog(entryAt: (index: Index) => Entry | undefined, isFoundedWithMachine: boolean): void {
-    this.#earlyCommands = new EarlyCommands(entryAt);
+  followLog(startRule: StartRule, isFoundedWithMachine: boolean): void {
+    this.#startRule = startRule;
     if (isFoundedWithMachine) this.#started = this.#own;
   }
 
@@ -97,9 +106,9 @@ export class Sessions {
     return this.#own === null || this.#typed !== null;
   }
 
-  /** The entries up to this index may hold typed commands, although the machine now logs outcomes. */
-  get commandsEndIndex(): Index {
-    return this.#typed?.commandsEndIndex ?? 0;
+  /** Returns the name of the typed handler that runs `call`, or undefined if there is none. */
+  handlerOf(kind: "command" | "query", call: Uint8Array): string | undefined {
+    return this.#typed?.handlerOf(kind, call);
   }
 
   /** Returns null if the store does all work at once. */
@@ -208,15 +217,12 @@ export class Sessions {
     this.#tables = new Map([...tables].map(([namespace, sessions]) => [namespace, new SessionTable(sessions)]));
   }
 
-  #startIfDue({ command, pipelining }: Command, bytes: Uint8Array, index: Index): void {
-    if ((pipelining?.target ?? "machine") !== "machine" || !looksTyped(command)) return;
-    if (isMachineRecord(bytes)) {
-      this.#earlyCommands?.checkRecord(index);
-      this.#start();
-    } else if (this.#typed !== null && this.#earlyCommands?.isFromTypedLeader(index) !== false) this.#start();
+  #startIfDue(request: ProposeRequest, bytes: Uint8Array, index: Index): void {
+    if (!isForStateMachine(request) || !looksTyped(request.command)) return;
+    if (this.#startRule.startsWith(bytes, index, this.#typed !== null)) this.#start();
   }
 
-  #start(): CommandNames {
+  #start(): TypedState {
     if (this.#typed === null)
       throw new Error(`the cluster has a typed state machine, ${this.#own === null ? NO_MODULE : OTHER_MODULE}`);
     this.#started = this.#own;
@@ -261,7 +267,7 @@ export class Sessions {
 
   #inSession(
     table: SessionTable | undefined,
-    command: Command | OutcomeEnvelope,
+    command: ProposeRequest | OutcomeEnvelope,
     index: number,
     limits: SessionLimits,
   ): ClientResponse {
@@ -279,7 +285,7 @@ export class Sessions {
     return isNext ? outcomeIn(session, sequence) : NOT_NEXT;
   }
 
-  #execute(request: Command | OutcomeEnvelope, index: number): Uint8Array {
+  #execute(request: ProposeRequest | OutcomeEnvelope, index: number): Uint8Array {
     if (request.type === "outcome") return this.#start().applyOutcome(request.outcome, index);
     const { command, pipelining, namespace } = request;
     if (pipelining?.target === "extended")

@@ -15,18 +15,16 @@
 
 import { GraftError, isGraftError, reasonOf } from "../../../errors.ts";
 import { type Entry, entryBytes } from "../../core/entry.ts";
-import type { Index } from "../../core/types.ts";
+import type { Index, Term } from "../../core/types.ts";
 import { type ClientResponse, failureResponse } from "../../ports/client-listener.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { ApplyObserver } from "../../ports/divergence.ts";
 import { DEFAULT_NAMESPACE, type StoreBacklog } from "../../ports/store.ts";
-import type { PendingProposals, WriteRequest } from "../requests/pending-proposals.ts";
-import type { SlowCalls } from "../slow-calls.ts";
-import type { Applied } from "../snapshots/snapshot-pace.ts";
 import type { AppliedBlocks } from "./applied-blocks.ts";
 import type { SnapshotStream } from "./checked-state-machine.ts";
-import { decodeEnvelope } from "./envelope.ts";
+import { decodeEnvelope, type WriteRequest } from "./envelope.ts";
 import type { Sessions } from "./sessions.ts";
+import type { SlowCalls } from "./slow-calls.ts";
 
 const NOTHING = new Uint8Array();
 
@@ -35,9 +33,21 @@ const BACKLOG_MS = 5;
 /** At most this many entries pass a backlog. It is therefore empty now and then, which a snapshot waits for. */
 const PASSING_ENTRIES_MAX = 4096;
 
+/** The last applied index, and the bytes applied since the node started. */
+export interface Applied {
+  readonly index: Index;
+  readonly bytes: number;
+}
+
+/** The requests that wait for entries to be applied. */
+interface WaitingRequests {
+  executed(index: Index, term: Term, response: ClientResponse): void;
+  applied(index: Index): void;
+}
+
 export class StateMachineHost {
   readonly #stateMachine: Sessions;
-  readonly #requests: PendingProposals;
+  readonly #requests: WaitingRequests;
   readonly #clock: Pick<Clock, "nowMs">;
   readonly #blocks: AppliedBlocks | null;
   readonly #observer: ApplyObserver | null;
@@ -61,7 +71,7 @@ export class StateMachineHost {
   /** If `blocks` is null, no digests of applied entries are computed. If `slowCalls` is null, no call is timed. */
   constructor(
     stateMachine: Sessions,
-    requests: PendingProposals,
+    requests: WaitingRequests,
     appliedIndex: Index,
     clock: Pick<Clock, "nowMs">,
     blocks: AppliedBlocks | null = null,
@@ -84,11 +94,6 @@ export class StateMachineHost {
 
   get applied(): Applied {
     return { index: this.#appliedIndex, bytes: this.#appliedBytes };
-  }
-
-  /** The entries up to this index may hold typed commands, although the state machine now logs outcomes. */
-  get commandsEndIndex(): Index {
-    return this.#stateMachine.commandsEndIndex;
   }
 
   /** Whether entries or a backlog are waiting for a later turn. */

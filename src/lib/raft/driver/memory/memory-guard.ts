@@ -13,7 +13,6 @@
  * takes snapshots early, and during an alarm the leader admits large commands no faster than snapshots remove them.
  */
 import { enabledFeatureLevel } from "../../core/extensions/feature-level.ts";
-import type { Message } from "../../core/message.ts";
 import type { ServerState } from "../../core/state.ts";
 import { FEATURE_LEVEL_FLOOR, type NodeId } from "../../core/types.ts";
 import type { Logger } from "../../ports/log.ts";
@@ -104,11 +103,9 @@ export class MemoryGuard {
     return commandBytes > LARGE_COMMAND_BYTES && this.#deps.store.memoryAlarm !== null && this.#isLogLong();
   }
 
-  /** Returns `message` as it must be sent: a heartbeat acknowledgement reports this node's memory. */
-  withReport(message: Message): Message {
-    const { body } = message;
-    if (body.type !== "heartbeatAck" || body.status === undefined) return message;
-    return { ...message, body: { ...body, status: { ...body.status, memoryPercent: this.#usage.budgetPercent } } };
+  /** How much of its budget the node used at the last measurement. Heartbeat acknowledgements report this. */
+  get lastPercent(): number {
+    return this.#usage.budgetPercent;
   }
 
   close(): void {

@@ -9,12 +9,12 @@
  * - A retry of a command that is still pending gets the same answer as the original. Refusing the retry would wrongly
  *   tell the client that neither copy was executed.
  */
+
 import type { Answer, Refusal } from "../../core/effect.ts";
 import type { Index, Term } from "../../core/types.ts";
-import { type ClientRequest, type ClientResponse, failureResponse, type Respond } from "../../ports/client-listener.ts";
+import { type ClientResponse, failureResponse, type Respond } from "../../ports/client-listener.ts";
+import type { WriteRequest } from "../apply/envelope.ts";
 import { NumberedQueue } from "./numbered-queue.ts";
-
-export type WriteRequest = Exclude<ClientRequest, { type: "read" }>;
 
 interface WaitingRead {
   readonly index: Index;
@@ -27,7 +27,7 @@ interface WaitingRead {
  * A request keeps one object for its whole wait. Thousands wait at once, and long-lived objects are costly to collect.
  */
 interface Pending {
-  /** When the request arrived. `leftTrials` moves this time forward. */
+  /** When the request arrived. `resetAge` moves this time forward. */
   openedMs: number;
   respond: Respond;
   /** Serves the request if it is a read. Null for a command. */
@@ -123,11 +123,8 @@ export class PendingProposals {
     return this.#pending.get(requestId)?.openedMs ?? null;
   }
 
-  /**
-   * Restarts the age of a command that goes to the core now. Its wait behind other trials says nothing
-   * about the backlog of the log.
-   */
-  leftTrials(requestId: number, nowMs: number): void {
+  /** Counts the wait of an open command from `nowMs` on. */
+  resetAge(requestId: number, nowMs: number): void {
     const pending = this.#pending.get(requestId);
     if (pending !== undefined) pending.openedMs = nowMs;
   }

@@ -27,10 +27,10 @@ import type { ServerState } from "../../core/state.ts";
 import type { Configuration, Index, LogPosition, NodeId, SnapshotMeta } from "../../core/types.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { PinnedSnapshot, SnapshotSink, SnapshotStore } from "../../ports/snapshots.ts";
-import type { StateMachineHost } from "../apply/state-machine-host.ts";
+import type { Applied, StateMachineHost } from "../apply/state-machine-host.ts";
 import { inTimeSlices } from "../apply/time-slices.ts";
 import { isDamage, isDiskFull, isRecoverable } from "./snapshot-errors.ts";
-import { type Applied, isWritingBehind, retryTimeMs, SnapshotPace } from "./snapshot-pace.ts";
+import { isWritingBehind, retryTimeMs, SnapshotPace } from "./snapshot-pace.ts";
 import { SnapshotReceiver } from "./snapshot-receiver.ts";
 import { SnapshotSender } from "./snapshot-sender.ts";
 
@@ -153,13 +153,9 @@ export class SnapshotManager {
     this.takeNow();
   }
 
-  /**
-   * Takes the typed commands out of the log once the state machine logs outcomes. A restart or a new member would
-   * otherwise run them again, with handlers that may have changed since. Call this after each batch of steps.
-   */
-  dropCommands(): void {
+  /** Takes the entries up to `index` out of the log, with a snapshot if need be. Call this after each drain. */
+  dropEntries(index: Index): void {
     const { log, snapshot } = this.#state;
-    const index = this.#host.commandsEndIndex;
     if (log.base.index >= index || log.durableIndex < index || this.#host.restoring !== null) return;
     if ((snapshot?.last.index ?? 0) >= index) this.#handlers.push({ type: "dropEntries", index });
     else if ((this.#store.latest?.last.index ?? 0) < index && !this.#pace.hasMissed && !this.#host.hasBacklog)

@@ -10,8 +10,8 @@ import { encodeEnvelope } from "../../../../../src/lib/raft/driver/apply/envelop
 import { Sessions } from "../../../../../src/lib/raft/driver/apply/sessions.ts";
 import { StateMachineHost } from "../../../../../src/lib/raft/driver/apply/state-machine-host.ts";
 import { PendingProposals } from "../../../../../src/lib/raft/driver/requests/pending-proposals.ts";
-import type { NamedStateMachine } from "../../../../../src/lib/raft/ports/command-names.ts";
 import type { Divergence } from "../../../../../src/lib/raft/ports/divergence.ts";
+import type { NamedStateMachine } from "../../../../../src/lib/store/machine/command-names.ts";
 import { isRejection } from "../../../../../src/lib/store/machine/format.ts";
 import { Store } from "../../../../../src/lib/store/store.ts";
 import { MemoryNats } from "../../../../support/memory-nats.ts";
