@@ -111,7 +111,6 @@ const DRIVER_LAYERS = [
   "shared-appends.ts",
   "sleep-watch.ts",
   "slow-votes.ts",
-  "settings-log.ts",
   "report.ts",
   "members-report.ts",
   "handovers",

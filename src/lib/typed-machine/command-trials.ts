@@ -16,13 +16,14 @@ import type { Proposal } from "../raft/core/event.ts";
 import { lastPosition, slice } from "../raft/core/log.ts";
 import { UNCOMMITTED_BYTES_MAX, UNCOMMITTED_ENTRIES_MAX } from "../raft/core/propose.ts";
 import type { Leader, ServerState } from "../raft/core/state.ts";
-import type { Index } from "../raft/core/types.ts";
+import type { Index, Term } from "../raft/core/types.ts";
 import {
   type CommandEnvelope,
   commandIn,
   decodeEnvelope,
   encodeEnvelope,
   encodeOutcomeEnvelope,
+  encodePartEnvelope,
   isForStateMachine,
   type ProposeRequest,
 } from "../raft/driver/apply/envelope.ts";
@@ -33,9 +34,8 @@ import type { PendingProposals } from "../raft/driver/requests/pending-proposals
 import { type ClientResponse, failureResponse, type Respond } from "../raft/ports/client-listener.ts";
 import type { Clock } from "../raft/ports/clock.ts";
 import type { CommandNames } from "../store/machine/command-names.ts";
-import type { OutcomeEntries } from "../store/machine/outcomes.ts";
+import type { OutcomeEntries, OutcomeParts } from "../store/machine/outcomes.ts";
 import type { CommandGate } from "./command-gate.ts";
-import { LargeOutcome, type OutcomeRequest } from "./large-outcome.ts";
 import { LogForecast } from "./log-forecast.ts";
 import { OutcomeWindow } from "./outcome-window.ts";
 import { SlowOutcomes } from "./slow-outcomes.ts";
@@ -352,5 +352,48 @@ export class CommandTrials {
     for (const [offset, entry] of [...slice(state.log, firstIndex), ...this.#passed].entries())
       if ("command" in entry) forecast.add(decodeEnvelope(entry.command), firstIndex + offset);
     return forecast;
+  }
+}
+
+/** The request that an outcome answers. */
+interface OutcomeRequest {
+  readonly requestId: number;
+  readonly command: ProposeRequest;
+  readonly result: Uint8Array;
+}
+
+/** An outcome that the leader is logging in parts, as fast as `outcome-window.ts` lets them pass. */
+class LargeOutcome {
+  readonly request: OutcomeRequest;
+  readonly #parts: OutcomeParts;
+  readonly #term: Term;
+  readonly #requests: PendingProposals;
+  #hasLostPart = false;
+
+  constructor(request: OutcomeRequest, parts: OutcomeParts, term: Term, requests: PendingProposals) {
+    this.request = request;
+    this.#parts = parts;
+    this.#term = term;
+    this.#requests = requests;
+  }
+
+  /** Whether the outcome can no longer take effect in `term`, or its client was told that it never will. */
+  isLost(term: Term): boolean {
+    return this.#hasLostPart || term !== this.#term || this.#requests.openSinceMs(this.request.requestId) === null;
+  }
+
+  /** Returns the proposal of the next part, or the bytes of the outcome itself once all parts have been taken. */
+  next(nowMs: number): Proposal | Uint8Array {
+    const { done, value } = this.#parts.next();
+    if (done === true) return value;
+    this.#requests.resetAge(this.request.requestId, nowMs);
+    const requestId = this.#requests.openCommand(
+      nowMs,
+      ({ type }) => {
+        this.#hasLostPart ||= type === "error";
+      },
+      null,
+    );
+    return { requestId, command: encodePartEnvelope(value) };
   }
 }

@@ -13,7 +13,7 @@
  *   none of the effects of that step.
  */
 
-import type { GraftError } from "../../errors.ts";
+import { GraftError } from "../../errors.ts";
 import type { Effect, RoleStatus } from "../core/effect.ts";
 import type { Entry } from "../core/entry.ts";
 import type { Event, MemberChange } from "../core/event.ts";
@@ -26,8 +26,22 @@ import type { HeartbeatAck, Message } from "../core/message.ts";
 import { configurationIn, roleStatus } from "../core/state.ts";
 import { step } from "../core/step.ts";
 import { hasSentTimeoutNow } from "../core/transfer.ts";
-import { awaitedLeaseMs, type Configuration, type Index, type Member, type NodeId } from "../core/types.ts";
-import { atOnce, type ClientRequest, type Enqueue, type Respond } from "../ports/client-listener.ts";
+import {
+  awaitedLeaseMs,
+  type Configuration,
+  featureLevelOf,
+  type Index,
+  type Member,
+  type NodeId,
+  sameMember,
+} from "../core/types.ts";
+import {
+  atOnce,
+  type ClientRequest,
+  type ClientResponse,
+  type Enqueue,
+  type Respond,
+} from "../ports/client-listener.ts";
 import type { DepartureHost } from "../ports/departure-host.ts";
 import type { TransferBy } from "../ports/leader-change.ts";
 import type { MemoryUsage } from "../ports/memory.ts";
@@ -43,10 +57,8 @@ import { type MembersReport, reportOfMembers } from "./members-report.ts";
 import { NodeCounters, type NodeReport } from "./report.ts";
 import { commitLatencyMs } from "./requests/commit-latency.ts";
 import { refused, STOPPED } from "./requests/pending-proposals.ts";
-import { SettingsLog } from "./settings-log.ts";
 import { SharedAppends } from "./shared-appends.ts";
 import { SleepWatch } from "./sleep-watch.ts";
-import { snapshotSupplier } from "./snapshots/snapshot-supplier.ts";
 
 const LOST_ENTRIES =
   "a member has lost entries that it had acknowledged, and will receive them again: its disk does not keep synced data, or its data folder was restored from a copy";
@@ -60,10 +72,12 @@ export class Driver {
   readonly #inbox: Inbox<Event>;
   readonly #counters: NodeCounters;
   readonly #sleep: SleepWatch;
-  readonly #settings: SettingsLog;
   readonly #sharedAppends: SharedAppends;
   /** The role, term and leader that were last announced to the observer. They can lag behind the core's state. */
   #announced: RoleStatus;
+  #loggedConfiguration: Configuration;
+  /** A node that may not join repeats its request several times a second, but is logged only once. */
+  #lastRefused: Member | null = null;
   #isListening = false;
   /** True if the state machine has received entries and the core has not yet received the matching `applied` event. */
   #hasApplied = false;
@@ -78,7 +92,7 @@ export class Driver {
     this.#inbox = new Inbox(deps.clock, (drained) => this.#drain(drained));
     this.#counters = new NodeCounters(deps.clock.nowMs());
     this.#sleep = new SleepWatch(deps.clock);
-    this.#settings = new SettingsLog(deps.state, deps.log);
+    this.#loggedConfiguration = configurationIn(deps.state);
     this.#sharedAppends = new SharedAppends(deps.state);
     this.#announced = roleStatus(deps.state);
     this.#parts = createDriverParts(deps, {
@@ -155,7 +169,7 @@ export class Driver {
       persister.flush();
       this.#updateListener();
       handovers.poll();
-      this.#settings.logChanges();
+      this.#logSettings();
       requests.expire(nowMs);
       typed?.afterDrain();
       admission.afterDrain();
@@ -166,6 +180,19 @@ export class Driver {
       diskSpace.watch();
       this.#deps.afterDrain?.(nowMs, diskSpace.full);
     });
+  }
+
+  /** Logs the cluster-wide settings that have changed since the last call. */
+  #logSettings(): void {
+    const { state, log } = this.#deps;
+    const before = this.#loggedConfiguration;
+    const now = configurationIn(state);
+    if (now === before) return;
+    this.#loggedConfiguration = now;
+    if (featureLevelOf(now) > featureLevelOf(before))
+      log.info({ featureLevel: now.featureLevel }, "the cluster's feature level was raised");
+    if (now.leaseMs !== before.leaseMs)
+      log.info({ from: before.leaseMs, to: now.leaseMs }, "the cluster's leaseMs was changed");
   }
 
   #reportSpace(nowMs: number): void {
@@ -506,13 +533,27 @@ export class Driver {
   admit(member: Member, featureLevel: number): void {
     const { state, clock, log } = this.#deps;
     if (this.#stopping !== null || !mayJoin(state, member, clock.nowMs())) return;
-    if (!this.#settings.allowsJoin(member, featureLevel)) return;
+    if (!this.#allowsJoin(member, featureLevel)) return;
     log.info({ member }, "adding a node that has requested to join");
     this.#inbox.push({
       type: "changeMembers",
       requestId: this.#parts.nextRequestId(),
       change: { type: "add", member },
     });
+  }
+
+  /** Whether a node that understands `featureLevel` may join. Logs the node's id if it may not. */
+  #allowsJoin(member: Member, featureLevel: number): boolean {
+    const { state, log } = this.#deps;
+    const needed = featureLevelOf(configurationIn(state));
+    if (featureLevel >= needed) return true;
+    if (this.#lastRefused === null || !sameMember(this.#lastRefused, member))
+      log.warn(
+        { member: member.id, featureLevel, needed },
+        `${member.id} cannot join: it understands feature level ${featureLevel}, and the cluster is at level ${needed}. Upgrade ${member.id}`,
+      );
+    this.#lastRefused = member;
+    return false;
   }
 
   get departureHost(): DepartureHost {
@@ -532,10 +573,25 @@ export class Driver {
     if (this.#stopping === null) this.#parts.snapshots.takeNow();
   }
 
+  /**
+   * Supplies the snapshot for a backup, on a leader or a follower. It holds every write that was acknowledged before it
+   * was requested, because it covers the index of a linearizable read (thesis 6.4). A node that is cut off, or a leader
+   * that was deposed, supplies none.
+   */
   get snapshotSupplier(): SnapshotSupplier {
-    return snapshotSupplier(this.#parts.snapshots, (respond) =>
-      this.#stopping === null ? this.#parts.admission.readIndex(respond) : respond(STOPPED),
-    );
+    const { snapshots, admission } = this.#parts;
+    return {
+      get writtenBytes() {
+        return snapshots.writtenBytes;
+      },
+      pinCurrent: async () => {
+        const read = await new Promise<ClientResponse>((respond) =>
+          this.#stopping === null ? admission.readIndex(respond) : respond(STOPPED),
+        );
+        if (read.type === "ok") return snapshots.pinCovering(read.index);
+        throw new GraftError(read.code === "NODE_STOPPED" ? read.code : "NOT_LEADER", read.message);
+      },
+    };
   }
 
   get operatorHost(): OperatorHost {

@@ -13,6 +13,7 @@
  * Invariant: a leader logs its state only if that state prevails (`prevailing-state.ts`). If another one does, the
  * leader hands over to a voter that has it.
  */
+import { createHash } from "node:crypto";
 import { configurationAt } from "../../raft/core/log.ts";
 import type { FollowerStatus } from "../../raft/core/message.ts";
 import type { Progress } from "../../raft/core/progress.ts";
@@ -23,15 +24,16 @@ import type { StateMachineHost } from "../../raft/driver/apply/state-machine-hos
 import { LeadershipOffers } from "../../raft/driver/leadership-offers.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { Logger } from "../../raft/ports/log.ts";
-import type { CommandNames } from "../../store/machine/command-names.ts";
+import type { CommandNames, MigratingMachine } from "../../store/machine/command-names.ts";
 import { NO_STATE, prevails, type ReportedState } from "./prevailing-state.ts";
-import { IncrementalDigest } from "./state-digest.ts";
 
 /** The feature level from which a typed state machine logs outcomes instead of commands. */
 const OUTCOME_LEVEL = 4;
 
 /** Hashing runs for about this long in one turn of the event loop. */
 const SLICE_MS = 5;
+
+const DIGEST_CHARACTERS = 16;
 
 const OUTVOTED =
   "the state machine of this node differs from that of other voters, which prevails: it hands over leadership, and will take their state";
@@ -166,5 +168,29 @@ export class StateComparison {
         });
     }
     return { digest, reports, awaited };
+  }
+}
+
+/** Hashes the state a chunk at a time, so that a large one does not block the thread. */
+export class IncrementalDigest {
+  readonly state: unknown;
+  readonly #chunks: Iterator<Uint8Array>;
+  readonly #hash = createHash("sha256");
+  #value: string | null = null;
+
+  constructor(machine: MigratingMachine) {
+    this.state = machine.state;
+    this.#chunks = machine.stateChunks();
+  }
+
+  /** Null until the whole state has been hashed. */
+  get value(): string | null {
+    return this.#value;
+  }
+
+  hashNextChunk(): void {
+    const next = this.#chunks.next();
+    if (next.done === true) this.#value ??= this.#hash.digest("base64url").slice(0, DIGEST_CHARACTERS);
+    else this.#hash.update(next.value);
   }
 }

@@ -7,7 +7,7 @@ import { encodeEnvelope } from "../../../../src/lib/raft/driver/apply/envelope.t
 import { defineMachine } from "../../../../src/lib/store/machine/definition.ts";
 import { encodeCall } from "../../../../src/lib/store/machine/format.ts";
 import { TypedMachine } from "../../../../src/lib/store/machine/typed-machine.ts";
-import { IncrementalDigest } from "../../../../src/lib/typed-machine/migration/state-digest.ts";
+import { IncrementalDigest } from "../../../../src/lib/typed-machine/migration/state-comparison.ts";
 import { follower, type Rig, type RigOptions, readyLeader, TIMING } from "../../raft/driver/rig.ts";
 import { encodeInUse } from "../../store/machine/old-entries.ts";
 
