@@ -1,8 +1,8 @@
 /**
  * This folder takes a typed state machine from logged commands to logged outcomes. Below feature level 4, a leader
  * logged each command, and every node ran it. No leader writes such entries any more, but old folders and backups hold
- * them, and a leader of the previous release may still send them. `TypedMachine.apply` runs them, from the entry on
- * that `machine-start.ts` finds. The driver takes them out of the log after the first outcome.
+ * them. `TypedMachine.apply` runs them, from the entry on that `machine-start.ts` finds. The driver takes them out of
+ * the log after the first outcome.
  *
  * This file compares the voters' states before the first outcome. That outcome replaces the state of every member, and
  * logged commands may have left different ones: a member ran with other handlers, or without the module.

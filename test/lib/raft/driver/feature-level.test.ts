@@ -75,7 +75,7 @@ describe.each([1, 2, 3])("a cluster at feature level %i", (featureLevel) => {
   );
 });
 
-describe("a follower whose leader holds the cluster below the floor", () => {
+describe("a follower whose cluster has not been raised to the floor yet", () => {
   const read = { type: "read", consistency: "stale", query: Uint8Array.of(0x52, 0) } as const;
 
   describe.each([
@@ -84,8 +84,9 @@ describe("a follower whose leader holds the cluster below the floor", () => {
   ])("admits %s", (_, request) => {
     test.each([
       [2, [{ code: "NOT_LEADER" }]],
-      [3, []],
-    ])("only from level 3 on (level %i)", async (featureLevel, expected) => {
+      [3, [{ code: "NOT_LEADER" }]],
+      [4, []],
+    ])("only from the floor on (level %i)", async (featureLevel, expected) => {
       const rig = await follower({ featureLevel, preferences: POSTPONED });
       expect(rig.request(request).answers).toMatchObject(expected);
     });

@@ -1,5 +1,5 @@
 /**
- * The writer of old entries. A simulated node that agrees only to feature level 3 leads as the previous release does:
+ * The writer of old entries. A simulated node that agrees only to feature level 3 leads as release 0.16 did:
  * it admits commands at that level, and logs those of a typed state machine as they are.
  */
 import { vi } from "vitest";

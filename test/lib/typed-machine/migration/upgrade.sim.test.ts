@@ -1,6 +1,6 @@
 /**
- * Mixed seeds in which a typed state machine goes from logged commands to outcomes. All nodes begin as nodes of the
- * previous release that hold the cluster at level 3, and each is upgraded at some time during the faults.
+ * Mixed seeds in which a typed state machine goes from logged commands to outcomes. All nodes begin as nodes of
+ * release 0.16 that hold the cluster at level 3, and each is upgraded at some time during the faults.
  */
 import { afterEach, expect, test, vi } from "vitest";
 import { ProgressChecker } from "../../../../src/lab/checkers/progress.ts";

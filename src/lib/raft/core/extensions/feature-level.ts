@@ -7,8 +7,7 @@
  * configuration with that level.
  *
  * Every member counts as agreeing to FEATURE_LEVEL_FLOOR, even if it is absent. A cluster is below that level only from
- * its formation, or from the start on an old data folder, until its first leader has committed the raise. A leader of
- * the previous release may hold it at level 3, and this node then follows that leader.
+ * the start on an old data folder until its first leader has committed the raise.
  *
  * Invariant: a node never stores or applies anything from a level that it does not understand, even if an old version
  * is started again after it has reported a higher level. Two more rules keep this. A leader marks its messages with the
