@@ -81,6 +81,8 @@ export class Driver {
   #isListening = false;
   /** True if the state machine has received entries and the core has not yet received the matching `applied` event. */
   #hasApplied = false;
+  /** True from a client's request until a drain leaves no request waiting. Only these drains are work for clients. */
+  #isServingClients = false;
   #stopping: Promise<void> | null = null;
   /** The error that stopped the node, if any. */
   #failure: GraftError | null = null;
@@ -142,6 +144,7 @@ export class Driver {
   /** Handles a request from a local or remote client. `respond` is called exactly once, possibly synchronously. */
   request(request: ClientRequest, respond: Respond, enqueue: Enqueue = atOnce): void {
     if (this.#stopping !== null) return respond(STOPPED);
+    this.#isServingClients = true;
     const timed: Enqueue = (serve, refuse, bytes) => enqueue(() => this.#runGuarded(serve), refuse, bytes);
     this.#runGuarded(() => this.#parts.admission.request(request, respond, timed));
   }
@@ -179,7 +182,8 @@ export class Driver {
       this.#parts.snapshotRepair.poll(nowMs);
       diskSpace.watch();
       this.#deps.afterDrain?.(nowMs, diskSpace.full);
-    });
+      this.#isServingClients &&= requests.waiting > 0;
+    }, this.#isServingClients);
   }
 
   /** Logs the cluster-wide settings that have changed since the last call. */
@@ -391,15 +395,15 @@ export class Driver {
     this.#fail(error);
   }
 
-  /** Runs `work`, counts its time as load of this node, and stops the node if it throws. */
-  #runGuarded(work: () => void): void {
-    this.#parts.leaderChanges?.beginWork();
+  /** Runs `work`, measures its time if it is done for clients, and stops the node if it throws. */
+  #runGuarded(work: () => void, isForClients = true): void {
+    if (isForClients) this.#parts.leaderChanges?.beginWork();
     try {
       work();
     } catch (error) {
       this.#fail(withErrorCode(error, "INVARIANT_BROKEN"));
     } finally {
-      this.#parts.leaderChanges?.endWork();
+      if (isForClients) this.#parts.leaderChanges?.endWork();
     }
   }
 

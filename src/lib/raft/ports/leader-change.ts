@@ -24,7 +24,10 @@ export interface LeaderChangeObserver {
   start(): void;
   /** Called at the start of each drain. It shows that the event loop is running. */
   beat(nowMs: number): void;
-  /** The time between these calls counts as work for clients. The calls may be nested. */
+  /**
+   * The time between these calls counts as work for clients. The calls may be nested. In the reverse order they
+   * interrupt such work, and have no effect if there is none.
+   */
   beginWork(): void;
   endWork(): void;
   collected(collection: Collection): void;

@@ -320,3 +320,31 @@ describe("a leader that loses its connection to NATS", () => {
     expect(rig.sent.at(-1)?.body).toMatchObject({ type: "preVoteRequest", nextTerm: 2 });
   });
 });
+
+test("a leader counts a drain as work for clients only from a client's request until its answer", async () => {
+  let depth = 0;
+  const steps: boolean[] = [];
+  const ignore = () => undefined;
+  const observer = {
+    start: ignore,
+    beat: ignore,
+    beforeStep: ignore,
+    observe: () => ignore,
+    beginWork: () => (depth += 1),
+    endWork: () => (depth -= 1),
+    afterStep: () => steps.push(depth > 0),
+  };
+  const rig = await readyLeader({ leaderChanges: () => observer });
+  const countedSinceLastCall = () => [...new Set(steps.splice(0))];
+  expect(countedSinceLastCall()).toEqual([false]);
+
+  const { answers } = rig.propose("a");
+  rig.clock.settle();
+  rig.sync();
+  rig.acknowledge("n2", 1, 2);
+  expect(answers).toMatchObject([{ type: "ok" }]);
+  expect(countedSinceLastCall()).toEqual([true]);
+
+  rig.clock.pass(2 * heartbeatMs);
+  expect(countedSinceLastCall()).toEqual([false]);
+});
