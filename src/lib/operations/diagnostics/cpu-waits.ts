@@ -5,11 +5,12 @@
  * limit stops a process for less than the period of the samples, so lateness alone can miss it.
  *
  * A handler of the typed state machine makes the loop late too. Of each sample, the handlers that have run since the
- * previous one get as much as they took, less the thread's wait for a core. A handler that gets more than half of the
- * time is named in place of the CPU.
+ * previous one get as much as they took. A handler that gets more than half of the time is named. On a busy host every
+ * call takes longer, so quick calls that have only waited for a core get nothing, and the waits for a core are named
+ * beside the handler.
  */
 import { SLOW_SYNC_MS } from "../../raft/core/extensions/sync-time.ts";
-import type { HandlerName } from "../../raft/driver/apply/slow-calls.ts";
+import { COUNTED_MS_MIN, type HandlerName } from "../../raft/driver/apply/slow-calls.ts";
 import type { CpuShortage, SlowHandler } from "../operator/node-status.ts";
 import type { TimeSpan } from "./leader-change/stalls.ts";
 
@@ -46,11 +47,13 @@ export interface SyncCause extends Partial<HandlerCause> {
 class HandlerTimes {
   readonly #times = new Map<string, { readonly handler: HandlerName; readonly ms: number }>();
   totalMs = 0;
+  count = 0;
 
   add(handler: HandlerName, ms: number): void {
     const key = `${handler.kind} ${handler.name}`;
     this.#times.set(key, { handler, ms: ms + (this.#times.get(key)?.ms ?? 0) });
     this.totalMs += ms;
+    this.count += 1;
   }
 
   addShareOf(other: HandlerTimes, share: number): void {
@@ -68,6 +71,8 @@ interface Wait extends TimeSpan {
   readonly calls: HandlerTimes | null;
   /** How much of the wait those calls explain. */
   readonly callsMs: number;
+  /** How much of the wait was for a core. */
+  readonly waitedMs: number;
 }
 
 interface Waits {
@@ -75,6 +80,8 @@ interface Waits {
   readonly share: number;
   /** The share without the longest wait, because a single pause is no lack of CPU. */
   readonly repeatedShare: number;
+  /** The share for which the thread has waited for a core. */
+  readonly coreShare: number;
   readonly longestMs: number;
   /** The handler that has taken more than half of the waits. */
   readonly handler: HandlerName | null;
@@ -96,17 +103,22 @@ export class CpuWaits {
     this.#calls = null;
     const ms = Math.max(lateMs, waitedMs);
     if (ms < WAIT_MS_MIN) return;
-    const callsMs = Math.min(lateMs, Math.max(0, (calls?.totalMs ?? 0) - waitedMs));
-    this.#waits.push({ fromMs: nowMs - ms, untilMs: nowMs, calls, callsMs });
+    const areCallsSlow = calls !== null && calls.totalMs - waitedMs >= calls.count * COUNTED_MS_MIN;
+    const callsMs = areCallsSlow ? Math.min(ms, calls.totalMs) : 0;
+    this.#waits.push({ fromMs: nowMs - ms, untilMs: nowMs, calls, callsMs, waitedMs });
     while ((this.#waits[0]?.untilMs ?? nowMs) < nowMs - KEPT_MS) this.#waits.shift();
   }
 
   /** Says what holds up the event loop, if it has lost much of the last seconds. */
   shortage(nowMs: number): { readonly cpuShortage?: CpuShortage; readonly slowHandler?: SlowHandler } {
-    const { percent, repeatedShare, handler } = this.#within({ fromMs: nowMs - SHORTAGE_WINDOW_MS, untilMs: nowMs });
+    const time = { fromMs: nowMs - SHORTAGE_WINDOW_MS, untilMs: nowMs };
+    const { percent, repeatedShare, coreShare, handler } = this.#within(time);
     if (repeatedShare < SHORTAGE_SHARE) return {};
     const shortage = { waitedPercent: percent, windowMs: SHORTAGE_WINDOW_MS };
-    return handler === null ? { cpuShortage: shortage } : { slowHandler: { ...handler, ...shortage } };
+    if (handler === null) return { cpuShortage: shortage };
+    const slowHandler = { ...handler, ...shortage };
+    if (coreShare < SHORTAGE_SHARE) return { slowHandler };
+    return { slowHandler, cpuShortage: { ...shortage, waitedPercent: Math.round(100 * coreShare) } };
   }
 
   /** Returns the handler that has kept holding up the event loop during `time`, or null. */
@@ -139,16 +151,21 @@ export class CpuWaits {
   #within(time: TimeSpan): Waits {
     const handlers = new HandlerTimes();
     let sumMs = 0;
+    let coreMs = 0;
     let longestMs = 0;
-    for (const { fromMs, untilMs, calls, callsMs } of this.#waits) {
+    for (const { fromMs, untilMs, calls, callsMs, waitedMs } of this.#waits) {
       const ms = Math.max(0, Math.min(untilMs, time.untilMs) - Math.max(fromMs, time.fromMs));
+      const part = ms / (untilMs - fromMs);
       sumMs += ms;
+      coreMs += part * waitedMs;
       longestMs = Math.max(longestMs, ms);
-      if (calls !== null && ms > 0) handlers.addShareOf(calls, (ms / (untilMs - fromMs)) * (callsMs / calls.totalMs));
+      if (calls !== null && ms > 0) handlers.addShareOf(calls, part * (callsMs / calls.totalMs));
     }
     const spanMs = Math.max(1, time.untilMs - time.fromMs);
     const share = Math.min(1, sumMs / spanMs);
     const repeatedShare = (sumMs - longestMs) / spanMs;
-    return { percent: Math.round(100 * share), share, repeatedShare, longestMs, handler: handlers.above(sumMs / 2) };
+    const coreShare = Math.min(1, coreMs / spanMs);
+    const handler = handlers.above(sumMs / 2);
+    return { percent: Math.round(100 * share), share, repeatedShare, coreShare, longestMs, handler };
   }
 }

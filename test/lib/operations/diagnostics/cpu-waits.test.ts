@@ -52,7 +52,7 @@ function withCommands(tookMs: Record<string, number>, lateMs: number, waitedMs =
 test.each([
   ["it takes most of the time", withCommands({ quick: 30, earn: 450 }, 350), true],
   ["the thread also waits a little for a core", withCommands({ earn: 450 }, 350, 100), true],
-  ["it is slow because the thread waits for a core", withCommands({ earn: 450 }, 350, 300), false],
+  ["it is slow because the thread waits for a core", withCommands({ earn: 353 }, 350, 350), false],
   ["something else takes most of the time", withCommands({ earn: 150 }, 350), false],
   ["three handlers share the time", withCommands({ earn: 200, spend: 140, count: 140 }, 350), false],
 ])("a handler is named in place of the CPU only if it holds up the event loop: %s", (_, waits, isNamed) => {
@@ -61,6 +61,21 @@ test.each([
   expect(waits.shortage(10_000)).toEqual(isNamed ? { slowHandler } : { cpuShortage: shortage });
   expect(waits.causeOf(450, LAST_SECONDS).handler).toBe(isNamed ? "earn" : undefined);
 });
+
+test.each([
+  ["all the time", 500, 400, 330, 80, 66],
+  ["more than half of the time", 300, 200, 200, 40, 40],
+])(
+  "a slow handler that runs on a shared core for %s is named beside the CPU",
+  (_, tookMs, lateMs, waitedMs, late, core) => {
+    const waits = withCommands({ earn: tookMs }, lateMs, waitedMs);
+    expect(waits.shortage(10_000)).toEqual({
+      slowHandler: { kind: "command", name: "earn", waitedPercent: late, windowMs: 10_000 },
+      cpuShortage: { waitedPercent: core, windowMs: 10_000 },
+    });
+    expect(waits.causeOf(450, LAST_SECONDS).handler).toBe("earn");
+  },
+);
 
 test("a handler is not blamed for stalls during which it has not run", () => {
   const waits = new CpuWaits();

@@ -18,7 +18,7 @@ import type { Sessions } from "./sessions.ts";
 const SLOW_CALL = "a call of the state machine took longer than the shortest election timeout";
 
 /** A quicker call is not worth the decoding that finds its handler. */
-const COUNTED_MS_MIN = 5;
+export const COUNTED_MS_MIN = 5;
 
 export interface HandlerName {
   readonly kind: "command" | "query";
