@@ -16,7 +16,7 @@ export const MACHINE_EN = {
   exit: "Exit codes: 0 success, 1 failure, 2 wrong usage, 3 no such key or rejected by the state machine, 130 interrupted.",
   badName: "{name} is not the name of a handler. A name has 1 to {max} characters, and is neither then nor toJSON.",
   badJson: `the input {input} is not JSON. Quote it for the shell, as in '{example}', or '"tea"' for a string.`,
-  inexactNumber: "the number {number} in the input would be rounded. Pass a whole number beyond 2^53 as a string.",
+  inexactNumber: "the number {number} in the input would be rounded to {read}. Pass it as a string.",
   notWithBackup: "--{option} is for a running cluster, and cannot be used with --backup.",
   notFound: "{path} does not exist.",
   noState:

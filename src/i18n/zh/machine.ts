@@ -16,7 +16,7 @@ export const MACHINE_ZH = {
   exit: "退出码：0 成功，1 失败，2 用法错误，3 键不存在或被状态机拒绝，130 被中断。",
   badName: "{name} 不是处理函数的名称。名称应为 1 到 {max} 个字符，且不能是 then 或 toJSON。",
   badJson: `输入 {input} 不是 JSON。请在 shell 中加上引号，例如 '{example}'；字符串则写作 '"tea"'。`,
-  inexactNumber: "输入中的数字 {number} 会被舍入。超过 2^53 的整数请用字符串传入。",
+  inexactNumber: "输入中的数字 {number} 会被舍入为 {read}。请用字符串传入。",
   notWithBackup: "--{option} 用于运行中的集群，不能与 --backup 同时使用。",
   notFound: "{path} 不存在。",
   noState: "没有可读的状态：集群没有带类型的状态机，或者尚未启用它。每个节点都需要 --state-machine FILE。",

@@ -109,15 +109,31 @@ function callSettingsOf(typed: TypedCommand): CallSettings {
 /** Matches each string and each number of a JSON text, such as `"a\"1"` and `-1.5e3`. */
 const STRING_OR_NUMBER = /"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g;
 
-/** `JSON.parse` would turn a long id, such as 9007199254740993, into another one. */
-const isRounded = (token: string): boolean =>
-  /^-?\d+$/.test(token) && !Number.isSafeInteger(Number(token)) && String(Number(token)) !== token;
+/** Spells the size of a number in one way: `-1.50e3` and `1500` both become `15e2`. */
+function magnitudeOf(number: string): string {
+  const [mantissa = "", exponent = "0"] = number.split(/e/i);
+  const [whole = "", fraction = ""] = mantissa.split(".");
+  const digits = `${whole}${fraction}`.replace(/^-?0*/, "");
+  const significant = digits.slice(0, [...digits].findLastIndex((digit) => digit !== "0") + 1);
+  if (significant === "") return "0";
+  return `${significant}e${Number(exponent) - fraction.length + digits.length - significant.length}`;
+}
+
+/**
+ * Whether the number would be sent as another one, because a double cannot hold it: 9007199254740993 has too many
+ * digits, and 1e400 and 1e-400 are out of range. 0.1 is sent as 0.1, so it counts as unchanged.
+ */
+function isRounded(number: string): boolean {
+  const read = Number(number);
+  return !Number.isFinite(read) || magnitudeOf(String(read)) !== magnitudeOf(number);
+}
 
 function parseInput(json: string): unknown {
   const input = jsonOrUndefined(json);
   if (input === undefined)
     throw usageError(machineText("badJson", { input: `'${shownArgument(json)}'`, example: EXAMPLE_INPUT }));
-  const number = json.match(STRING_OR_NUMBER)?.find(isRounded);
-  if (number !== undefined) throw usageError(machineText("inexactNumber", { number: shownArgument(number) }));
+  const number = json.match(STRING_OR_NUMBER)?.find((token) => !token.startsWith('"') && isRounded(token));
+  if (number !== undefined)
+    throw usageError(machineText("inexactNumber", { number: shownArgument(number), read: String(Number(number)) }));
   return input;
 }
