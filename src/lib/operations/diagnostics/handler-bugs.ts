@@ -2,7 +2,8 @@
  * Counts and logs the errors of typed handlers that are probably bugs. The caller gets only the message of such an
  * error, so without the log nobody could find its line.
  *
- * Invariant: the message is never logged, because it can quote the input or the state.
+ * Invariant: only the places in the code are logged. The message can quote the input or the state, and so can the name
+ * of a function, because V8 names a function after the key under which it was found.
  */
 import { types } from "node:util";
 import type { HandlerName } from "../../raft/driver/apply/slow-calls.ts";
@@ -62,5 +63,19 @@ function framesOf(error: Error): string[] {
   const lines = stack.slice(head.length).split("\n");
   // More lines than the engine records include the end of a message that was shortened.
   if (lines.length > Error.stackTraceLimit || !lines.every((line) => line.startsWith(FRAME_START))) return [];
-  return lines.slice(0, FRAMES_MAX).map((line) => line.slice(FRAME_START.length).slice(0, FRAME_CHARACTERS_MAX));
+  return lines.flatMap((line) => placeOf(line.slice(FRAME_START.length)) ?? []).slice(0, FRAMES_MAX);
+}
+
+/**
+ * Returns `FILE:LINE:COLUMN` of a frame, or undefined for a built-in function. A frame has one of these forms:
+ *
+ *     file:///app/rules.js:3:14
+ *     Object.NAME [as KEY] (file:///app/rules.js:3:14)
+ *     NAME (eval at NAME (file:///app/rules.js:3:14), <anonymous>:1:1)
+ *
+ * A name may hold any text, so only what follows the last ` (` is surely none. A path that has ` (` loses its start.
+ */
+function placeOf(frame: string): string | undefined {
+  const afterNames = frame.split(" (").at(-1) ?? "";
+  return /^(?:async )?(.+?:\d+:\d+)(?:\)|$)/.exec(afterNames)?.[1]?.slice(-FRAME_CHARACTERS_MAX);
 }

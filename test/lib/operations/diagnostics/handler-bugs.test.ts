@@ -55,6 +55,46 @@ test.each<[string, (error: Error) => object]>([
   expect(logged).toEqual([{ kind: "command", handler: "book", error: "TypeError", frames: [] }]);
 });
 
+const PLACE = /^\S+:\d+:\d+$/;
+const PLACE_HERE = /handler-bugs\.test\.ts:\d+:\d+$/;
+
+const bug = (): never => Reflect.get({}, "none").cents;
+
+test.each<[string, (key: string) => unknown]>([
+  ["a function", (key) => ({ [key]: () => bug() })[key]()],
+  ["an alias of a function", (key) => ({ [key]: bug })[key]()],
+  ["a getter", (key) => Object.defineProperty({}, key, { get: { [key]: () => bug() }[key] })[key]],
+  ["the caller of a built-in function", (key) => ({ [key]: () => [1].map(bug) })[key]()],
+  ["the caller of generated code", (key) => ({ [key]: () => new Function("bug", "bug()")(bug) })[key]()],
+])("if %s is named after user data, only the places of the frames are logged", (_, call) => {
+  for (const key of ["secret@example.com", "secret (secret.js:1:1)", "secret.js:1:1), secret ("]) {
+    const { note, logged } = monitored();
+    const error = thrownBy(() => call(key));
+    expect(error.stack).toContain(key);
+    note(error);
+    const [{ frames }] = logged;
+    expect(frames[0]).toMatch(PLACE_HERE);
+    expect(frames.filter((frame) => !PLACE.test(frame) || frame.includes("secret"))).toEqual([]);
+  }
+});
+
+test("if a function is named after several lines of user data, none of them is logged", () => {
+  const { note, logged } = monitored();
+  const key = "secret.js:1:1\nsecret";
+  note(thrownBy(() => ({ [key]: () => bug() })[key]()));
+  expect(logged).toMatchObject([{ frames: [] }]);
+});
+
+test.each([
+  ["async file:///app/rules.js:3:14", "file:///app/rules.js:3:14"],
+  ["async Object.book (C:\\My Files\\rules.js:3:14)", "C:\\My Files\\rules.js:3:14"],
+  ["book (/app (copy)/rules.js:3:14)", "copy)/rules.js:3:14"],
+])("the frame %s is logged as %s", (frame, place) => {
+  const { note, logged } = monitored();
+  note(Object.assign(new TypeError("failed"), { stack: `TypeError: failed\n    at ${frame}` }));
+  expect(logged).toMatchObject([{ frames: [place] }]);
+});
+
 test("other errors and values are neither logged nor counted", () => {
   const { note, logged, bugs } = monitored();
   const { proxy, revoke } = Proxy.revocable({}, {});
