@@ -9,7 +9,7 @@
 import { failureMessage } from "../../i18n/error-message.ts";
 import type { Language } from "../../i18n/language.ts";
 import { type Translate, translatorFor } from "../../i18n/messages.ts";
-import { printable } from "../../i18n/text-width.ts";
+import { clipText, printable } from "../../i18n/text-width.ts";
 import { momentSpan, noteLine, summaryLine } from "../cluster/text/event-line.ts";
 import { EventLines } from "../cluster/text/event-lines.ts";
 import { type Span, type Style, span } from "../cluster/text/span.ts";
@@ -18,6 +18,7 @@ import { inBothLanguages } from "../dashboard/feed.ts";
 import { LabSession } from "../dashboard/lab-session.ts";
 import type { EventLine, PageAction } from "../dashboard/protocol.ts";
 import type { Dashboard, DashboardOptions } from "../dashboard/server.ts";
+import type { SiteLayout } from "../faults/sites.ts";
 import { type ChaosNote, chaosLines } from "./chaos-text.ts";
 import { FaultWatch, faultsLine } from "./fault-watch.ts";
 import { clusterSummary, currentLeader, headings, type NodeRow, nodeCells } from "./node-table.ts";
@@ -43,6 +44,8 @@ export interface PageViewOptions {
   readonly language: Language;
   readonly port: number;
   readonly takesCommands: boolean;
+  /** Null if the cluster has no sites. */
+  readonly layout: SiteLayout | null;
   /** Called when a user types `quit` on the dashboard. */
   readonly onQuit: () => void;
   /**
@@ -141,7 +144,7 @@ class PageView implements ConsoleView {
     const columns = () => ANSWER_COLUMNS;
     const deps = { cluster, timers, chaos, faults, columns, quit: onQuit, isOnPage: true };
     this.#running = { cluster, executors: inBothLanguages((one) => new PromptExecutor({ ...deps, language: one })) };
-    if (cluster.lab !== undefined) void this.session.start(cluster.lab);
+    if (cluster.lab !== undefined) void this.session.start(cluster.lab, this.#options.layout);
     this.#show();
   }
 
@@ -195,7 +198,7 @@ class PageView implements ConsoleView {
   /** Writes a key of the Store form. The text bypasses the prompt's grammar, which cannot quote every key and value. */
   async put({ key, value, language }: Extract<PageAction, { type: "put" }>): Promise<void> {
     if (this.#running === null || !this.#options.takesCommands) return;
-    this.#echo(`put ${key} ${value}`);
+    this.#echo(`put ${key} ${clipText(value, ANSWER_COLUMNS)}`);
     await this.#execute({ type: "put", key, value }, this.#running.executors[language]);
   }
 

@@ -4,9 +4,12 @@ import { parseLanguageTag } from "../../i18n/language-tag.ts";
 import { isRecord } from "../../lib/errors.ts";
 import { jsonOrUndefined } from "../../lib/platform/json.ts";
 import { isName } from "../../lib/wire/names.ts";
-import { type PageAction, PREFIX_LENGTH_MAX, STORY_STEPS, type StoryName } from "./protocol.ts";
+import { FIELD_BYTES_MAX, type PageAction, STORY_STEPS, type StoryName } from "./protocol.ts";
 
 const isStoryName = (name: unknown): name is StoryName => typeof name === "string" && Object.hasOwn(STORY_STEPS, name);
+
+const isFilter = (text: unknown): text is string =>
+  typeof text === "string" && Buffer.byteLength(text) <= FIELD_BYTES_MAX.filter;
 
 /** Returns null if `body` is not an action. */
 export function parseAction(body: string): PageAction | null {
@@ -19,7 +22,7 @@ export function parseAction(body: string): PageAction | null {
     return { type, key, value, language: parseLanguageTag(language) ?? "en" };
   if (type === "writes" && typeof isOn === "boolean") return { type, isOn };
   if (type === "namespace" && isName(name)) return { type, name };
-  if (type === "jobs" && typeof filter === "string" && filter.length <= PREFIX_LENGTH_MAX) return { type, filter };
-  if (type === "prefix" && typeof prefix === "string" && prefix.length <= PREFIX_LENGTH_MAX) return { type, prefix };
+  if (type === "jobs" && isFilter(filter)) return { type, filter };
+  if (type === "prefix" && isFilter(prefix)) return { type, prefix };
   return null;
 }

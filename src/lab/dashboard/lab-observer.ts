@@ -10,7 +10,8 @@ import { within } from "../../lib/platform/deadline.ts";
 import type { Timing } from "../../lib/raft/core/types.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { ClusterEvent } from "../cluster/events.ts";
-import { amongNodes, NO_PLACES } from "../faults/sites.ts";
+import type { Fault } from "../faults/fault.ts";
+import { amongNodes } from "../faults/sites.ts";
 import type { CancellableTimers } from "./cancellable-timers.ts";
 import { faultMark } from "./fault-mark.ts";
 import { FEED_PERIOD_MS, type Feed } from "./feed.ts";
@@ -21,6 +22,13 @@ import { sharedClockMs } from "./shared-clock.ts";
 export interface ObserverEnvironment {
   readonly timers: CancellableTimers;
   readonly nowMs: () => number;
+}
+
+interface MarkedFault {
+  readonly markId: number;
+  readonly fault: Fault<string>;
+  readonly statement: string;
+  readonly fromMs: number;
 }
 
 /** The store is read in every third period. */
@@ -41,8 +49,9 @@ export class LabObserver {
   readonly #originMs: number;
   /** Each node has at most one outstanding request, so requests to a paused node do not pile up. */
   readonly #requests = new Map<string, Promise<void>>();
-  /** The id of each listed fault's mark. A fault that returns after it was hidden gets a new mark. */
-  readonly #markIds = new Map<number, number>();
+  /** The faults that are in force, by their ids. A fault that returns after it was hidden gets a new mark. */
+  readonly #inForce = new Map<number, MarkedFault>();
+  readonly #nodeSites = new Map<string, string | null>();
   #marks = 0;
   #running: { readonly cluster: Cluster; readonly timing: Timing } | null = null;
   #stopTicking: (() => void) | null = null;
@@ -56,8 +65,14 @@ export class LabObserver {
     feed.observed(0, Number.POSITIVE_INFINITY);
   }
 
+  /** The site of each node. A removed node stays listed, because the page can go back to its time. */
+  get nodeSites(): ReadonlyMap<string, string | null> {
+    return this.#nodeSites;
+  }
+
   start(cluster: Cluster, timing: Timing): void {
     this.#running = { cluster, timing };
+    this.#placeNewNodes();
     this.#feed.record(cluster.nodeIds.map((node) => ({ atMs: 0, node, status: "starting" })));
     // A majority may have elected a leader before the last node has started.
     if (this.#feed.hasLeaderships) this.#scheduleFirstCollection(FIRST_COLLECTIONS_MAX);
@@ -73,18 +88,20 @@ export class LabObserver {
         return event.from === "leader" ? feed.leaderLost(event.node, atMs) : undefined;
       case "why":
         return feed.explain(event.why, this.#running?.timing.heartbeatMs ?? 0);
+      case "nodeStarted":
+        return this.#placeNewNodes();
       case "nodeStopped":
       case "nodeRemoved":
         return this.#stopped(event.node, event.type === "nodeStopped" ? "down" : "removed", atMs);
       case "faultBegan": {
         this.#marks += 1;
-        this.#markIds.set(event.active.id, this.#marks);
-        const { nodeSites } = this.#running?.cluster.places ?? NO_PLACES;
-        return feed.fault(faultMark(this.#marks, amongNodes(event.active.fault, nodeSites), atMs, event.statement));
+        const marked = { markId: this.#marks, fault: event.active.fault, statement: event.statement, fromMs: atMs };
+        this.#inForce.set(event.active.id, marked);
+        return this.#mark(marked);
       }
       case "faultEnded":
-        feed.faultEnded(this.#markIds.get(event.active.id) ?? 0, atMs);
-        this.#markIds.delete(event.active.id);
+        feed.faultEnded(this.#inForce.get(event.active.id)?.markId ?? 0, atMs);
+        this.#inForce.delete(event.active.id);
     }
   }
 
@@ -107,6 +124,17 @@ export class LabObserver {
     this.#cancelFirstCollection?.();
     this.setWatched(false);
     this.#running = null;
+  }
+
+  /** A partition that names a site also separates the nodes that join the site later, so its mark is sent again. */
+  #placeNewNodes(): void {
+    const known = this.#nodeSites.size;
+    for (const [id, site] of this.#running?.cluster.places.nodeSites ?? []) this.#nodeSites.set(id, site);
+    if (this.#nodeSites.size > known) for (const marked of this.#inForce.values()) this.#mark(marked);
+  }
+
+  #mark({ markId, fault, statement, fromMs }: MarkedFault): void {
+    this.#feed.fault(faultMark(markId, amongNodes(fault, this.#nodeSites), fromMs, statement));
   }
 
   /** The peers of a crashed node may react before the supervisor has seen its thread end. */

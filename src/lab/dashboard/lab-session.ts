@@ -6,6 +6,7 @@ import type { Graft } from "../../lib/client/graft.ts";
 import { type OperatorChannel, openOperatorChannel } from "../../lib/operations/operator/channel.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { ClusterEvent } from "../cluster/events.ts";
+import type { SiteLayout } from "../faults/sites.ts";
 import { Feed } from "./feed.ts";
 import { LabObserver, type ObserverEnvironment } from "./lab-observer.ts";
 import type { About, PageAction, PageMessage } from "./protocol.ts";
@@ -36,7 +37,7 @@ export class LabSession {
     this.#poller = new StatusPoller(this.#feed, environment, () => this.#operatorChannel());
   }
 
-  async start(cluster: Cluster): Promise<void> {
+  async start(cluster: Cluster, layout: SiteLayout | null = null): Promise<void> {
     const { timing } = await cluster.access();
     if (this.#isClosed) return;
     const { electionTimeoutMaxMs } = timing;
@@ -48,6 +49,7 @@ export class LabSession {
       electionTimeoutMaxMs,
       isWriting: false,
       blindSpots: [],
+      ...(layout !== null && { rttMs: layout.rttMs }),
     };
     const stories = new StoryRunner({
       cluster,
@@ -68,9 +70,8 @@ export class LabSession {
   #sendAbout(): void {
     if (this.#running === null) return;
     const { cluster, about } = this.#running;
-    const { sites, nodeSites } = cluster.places;
-    const isWriting = this.#stopWriting !== null;
-    this.#feed.set({ ...about, isWriting, ...(sites.length > 0 && { sites: Object.fromEntries(nodeSites) }) });
+    const sites = cluster.places.sites.length > 0 && { sites: Object.fromEntries(this.#observer.nodeSites) };
+    this.#feed.set({ ...about, ...sites, isWriting: this.#stopWriting !== null });
   }
 
   event(event: ClusterEvent, atMs: number): void {

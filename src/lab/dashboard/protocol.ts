@@ -20,8 +20,10 @@ export interface About {
   readonly electionTimeoutMaxMs: number;
   readonly isWriting: boolean;
   readonly blindSpots: readonly BlindSpot[];
-  /** The site of each node, by its id. Absent if the cluster has no sites. */
+  /** The site of each node by its id, also of a node that has been removed. Absent if the cluster has no sites. */
   readonly sites?: Readonly<Record<string, string | null>>;
+  /** The round trip of each pair of sites, under a key such as "eu:us". */
+  readonly rttMs?: Readonly<Record<string, number>>;
 }
 
 export interface TraceUpdate {
@@ -180,8 +182,14 @@ export type PageMessage =
   | EventLine
   | CommandAnswer;
 
-/** A whole key fits, because the page reads a long value by filtering for its key. */
-export const PREFIX_LENGTH_MAX = 1024;
+/**
+ * How many bytes of UTF-8 each field of the page takes. A key and a value have the store's limits. A filter takes a
+ * whole key, because the page reads a long value by filtering for its key.
+ */
+export const FIELD_BYTES_MAX = { key: 1024, value: 250 * 1024, filter: 1024, command: 8192 } as const;
+
+/** Spells a site for a command, in which these two words would end the list of names. */
+export const siteInCommand = (name: string): string => (name === "for" || name === "force" ? `"${name}"` : name);
 
 /** The body of `POST /action`. */
 export type PageAction =

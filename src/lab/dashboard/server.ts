@@ -27,7 +27,7 @@ import { parseLanguageTag } from "../../i18n/language-tag.ts";
 import { invalidOption, reasonOf } from "../../lib/errors.ts";
 import { parseAction } from "./actions.ts";
 import { readAsset } from "./assets.ts";
-import type { PageAction, PageMessage } from "./protocol.ts";
+import { FIELD_BYTES_MAX, type PageAction, type PageMessage } from "./protocol.ts";
 
 export interface DashboardOptions {
   /** 0 selects a free port. */
@@ -66,7 +66,8 @@ export interface Dashboard {
 
 const HOST = "127.0.0.1";
 const SECRET_BYTES = 16;
-const BODY_BYTES_MAX = 8192;
+/** The largest action is a write. JSON spells a control character in six bytes, and the rest of the action is short. */
+const ACTION_BYTES_MAX = 6 * (FIELD_BYTES_MAX.key + FIELD_BYTES_MAX.value) + 1024;
 const LINES_MAX = 200;
 /** The limit of unread bytes for one browser. */
 const BACKLOG_BYTES_MAX = 4 * 1024 * 1024;
@@ -226,14 +227,14 @@ class DashboardServer implements Dashboard {
   }
 
   async #command(request: IncomingMessage, response: ServerResponse, languageTag: string): Promise<void> {
-    const line = await bodyOf(request, response);
+    const line = await bodyOf(request, response, FIELD_BYTES_MAX.command);
     if (line === null) return;
     response.writeHead(204).end();
     this.#options.onCommand(line, parseLanguageTag(languageTag) ?? undefined);
   }
 
   async #action(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const body = await bodyOf(request, response);
+    const body = await bodyOf(request, response, ACTION_BYTES_MAX);
     if (body === null) return;
     const action = parseAction(body);
     response.writeHead(action === null ? 400 : 204).end();
@@ -250,14 +251,14 @@ const isRoutine = (message: PageMessage): boolean =>
 const isFarBehind = (page: ServerResponse): boolean => page.writableLength > BACKLOG_BYTES_MAX / 2;
 
 /** Returns null if the browser has disconnected, or if the body is too long and has been refused. */
-async function bodyOf(request: IncomingMessage, response: ServerResponse): Promise<string | null> {
+async function bodyOf(request: IncomingMessage, response: ServerResponse, bytesMax: number): Promise<string | null> {
   const chunks: Buffer[] = [];
   let bytes = 0;
   try {
     for await (const chunk of request) {
       chunks.push(chunk);
       bytes += chunk.length;
-      if (bytes <= BODY_BYTES_MAX) continue;
+      if (bytes <= bytesMax) continue;
       response.writeHead(413).end();
       return null;
     }

@@ -43,7 +43,7 @@ export class StoryRunner {
     this.next();
   }
 
-  /** Does nothing while a step is running, so that a double click does not skip a step. */
+  /** Does nothing while a step is running, so that an impatient click does not skip the next one. */
   next(): void {
     if (this.#run !== null && !this.#shown.isBusy) void this.#advance(this.#run);
   }

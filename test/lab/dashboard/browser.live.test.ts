@@ -13,6 +13,7 @@ import type { Graft } from "../../../src/lib/client/graft.ts";
 import { connectOperator } from "../../../src/lib/operations/manage/operator.ts";
 import { type OperatorChannel, openOperatorChannel } from "../../../src/lib/operations/operator/channel.ts";
 import { requestStatus } from "../../../src/lib/operations/operator/status.ts";
+import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from "../../../src/lib/store/keys/format.ts";
 import { Running } from "../../e2e/run-cluster.ts";
 import { storedRun, storedState } from "../../lib/operations/jobs/records.ts";
 import { STEADY_FACTOR, STEADY_FLAGS } from "../../support/live-cluster.ts";
@@ -334,6 +335,75 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       }
     });
 
+    /** Replaces the text of a field through the clipboard. */
+    async function paste(label: string, text: string): Promise<void> {
+      await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+      await page.evaluate((copied) => navigator.clipboard.writeText(copied), text);
+      await page.getByLabel(label, { exact: true }).selectText();
+      await page.keyboard.press("ControlOrMeta+V");
+    }
+
+    test("pasted text is stored whole, up to the store's own limits and with its line breaks", async () => {
+      await tab("Store");
+      const pairs = [
+        [`${"k".repeat(KEY_BYTES_MAX - 1)}1`, "one\ntwo\n"],
+        [`${"k".repeat(KEY_BYTES_MAX - 1)}2`, "one\r\ntwo\r\n"],
+        ["largest", '"名" '.repeat(VALUE_BYTES_MAX / 6) + "x".repeat(VALUE_BYTES_MAX % 6)],
+      ];
+      for (const [key, text] of pairs) {
+        await paste("Key", key);
+        await paste("Value", text);
+        await page.keyboard.press("Enter");
+        await expect.poll(async () => (await value(key)) === text).toBe(true);
+      }
+      await tab("Events");
+      await paste("Command, such as help", `put typed ${"v".repeat(8000)}\n`);
+      await click("Run");
+      await expect.poll(() => value("typed")).toBe("v".repeat(8000));
+      expect((await page.locator("#lines li", { hasText: "put largest" }).innerText()).length).toBeLessThan(200);
+    });
+
+    test("a field refuses pasted text that it cannot pass on whole, says why, and sends nothing", async () => {
+      const posted: string[] = [];
+      page.on("request", (request) => request.method() === "POST" && posted.push(request.url()));
+      await tab("Store");
+      await paste("Key", "名".repeat(342));
+      await click("Write");
+      await shows("#toast").toContain(`1026 bytes, and the store takes at most ${KEY_BYTES_MAX}`);
+      await paste("Key", "key");
+      await paste("Value", "v ".repeat(VALUE_BYTES_MAX / 2).concat("v"));
+      await click("Write");
+      await shows("#toast").toContain(`${VALUE_BYTES_MAX + 1} bytes, and the store takes at most ${VALUE_BYTES_MAX}`);
+      await paste("Value", "one\r\ntwo\nthree");
+      await shows("#toast").toContain("one kind of line break");
+      await paste("Key", "one\ntwo");
+      await shows("#toast").toContain("only one line");
+      expect(await page.getByLabel("Key", { exact: true }).inputValue()).toBe("key");
+      await paste("Filter by prefix", "f".repeat(1025));
+      await shows("#toast").toContain("1025 bytes, and may have at most 1024");
+      await tab("Events");
+      await paste("Command, such as help", "put a 1\nput b 2");
+      await shows("#toast").toContain("only one line");
+      await paste("Command, such as help", `put a ${"v".repeat(8187)}`);
+      await click("Run");
+      await shows("#toast").toContain("8193 bytes, and may have at most 8192");
+      expect(await page.locator("#line").inputValue()).toHaveLength(8193);
+      expect(posted).toEqual([]);
+    });
+
+    test('a double click on Write writes once, and the new key is listed even after "Read on"', async () => {
+      await graft.kv.put("long", "v".repeat(5000));
+      await tab("Store");
+      await click("Read on");
+      await shows(":focus").toBe("All keys");
+      await page.getByLabel("Key", { exact: true }).fill("new");
+      const posted: string[] = [];
+      page.on("request", (request) => request.method() === "POST" && posted.push(request.postDataJSON().type));
+      await page.getByRole("button", { name: "Write", exact: true }).dblclick();
+      await shows("#keys td:first-child").toBe("long|new");
+      expect(posted).toEqual(["prefix", "put"]);
+    });
+
     test("the Store tab tells keys apart that differ in invisible characters or at their end, and opens a long value", async () => {
       const long = "k".repeat(1023);
       const keys = [
@@ -392,22 +462,6 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await page.locator("#store input[type=search]").fill("list");
       await expect.poll(async () => (await shown.boundingBox()).height).toBeGreaterThan(2 * height);
       expect(await selectedText()).toBe(value);
-    });
-
-    test("the ring names the site of each node, and cuts off no label on a phone", async () => {
-      const sites = await startDashboardCluster("--sites", "eu-central-1=2,us=2,ap-southeast-1=1", ...STEADY_FLAGS);
-      onTestFinished(sites.stop);
-      const phone = await open(sites.url);
-      await phone.setViewportSize({ width: 390, height: 664 });
-      await expect
-        .poll(() => phone.locator("#ring .site").allTextContents())
-        .toEqual(["eu-central-1", "eu-central-1", "us", "us", "ap-southeas…"]);
-      const cutOff = (texts) =>
-        texts.flatMap((text) => {
-          const [own, ring] = [text, text.closest("svg")].map((element) => element.getBoundingClientRect());
-          return text.textContent !== "" && (own.left < ring.left || own.right > ring.right) ? text.textContent : [];
-        });
-      await expect.poll(() => phone.locator("#ring .node text").evaluateAll(cutOff)).toEqual([]);
     });
 
     test("a scrolled page shows that the command has stopped or was started again, and a control says that it has failed", async () => {

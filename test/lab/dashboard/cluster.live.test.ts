@@ -48,11 +48,12 @@ test("a first visitor can replay the first election, and `graft dashboard` shows
 });
 
 test("the page learns the site of each node, also of a new one, and the links that an isolated site cuts", async () => {
-  const cluster = new Running(["--sites", "eu=1,us=2", "--json", "--dashboard", "0", ...STEADY_FLAGS]);
+  const cluster = new Running(["--sites", "eu=1,us=2", "--rtt", "4ms", "--json", "--dashboard", "0", ...STEADY_FLAGS]);
   onTestFinished(() => void cluster.child.kill("SIGINT"));
   await cluster.line(({ type }) => type === "leaderChange");
   const page = await followDashboard(String((await cluster.line(({ type }) => type === "dashboard")).url));
   await expect.poll(() => page.model.about?.sites).toEqual({ n1: "eu", n2: "us", n3: "us" });
+  expect(page.model.about?.rttMs).toEqual({ "eu:us": 4 });
   await page.post("command", "add");
   await expect.poll(() => page.model.about?.sites?.n4).toBe("eu");
   await page.post("command", "isolate eu force");

@@ -160,6 +160,30 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")("the page's f
     await texts("#menu dd").toEqual(["Follower", "3", "n1", "3.0 s", "47", "45", "42"]);
   });
 
+  const STORY = { type: "story", name: "crash", step: 1, scene: null, isBusy: false, failure: null };
+
+  test.each([
+    ["the Jobs tab is open", []],
+    ["a story runs as well", [STORY]],
+  ])("a band of the timeline shows its card while %s", async (_, messages) => {
+    const first = leadership(1, { outageFromMs: 0, fromMs: 50_000, untilMs: 70_000 });
+    await open(first, leadership(2, { outageFromMs: 70_000, fromMs: 71_000 }), ...messages);
+    await page.locator(".bands [data-term='1']").waitFor();
+    await tab("Jobs");
+    await page.locator("#why").waitFor({ state: "hidden" });
+    await page.locator(".bands [data-term='1']").click();
+    await page.getByRole("heading", { name: "Why n1 won term 1" }).waitFor();
+  });
+
+  test("a double click on a story's Next asks for one step", async () => {
+    await open(STORY);
+    const posted: string[] = [];
+    page.on("request", (request) => request.method() === "POST" && posted.push(request.postDataJSON().type));
+    await page.locator("#story-next").dblclick();
+    await page.getByRole("button", { name: "Leave" }).click();
+    await expect.poll(() => posted).toEqual(["next", "endStory"]);
+  });
+
   test("the Why panel shows the times of its evidence", async () => {
     const stops = [{ forMs: 300 }, { forMs: 1700 }];
     const evidence = {
@@ -174,8 +198,8 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")("the page's f
     const firstCommit = { atMs: 63_500, isDone: true };
     await open(leadership(2, { outageFromMs: 61_000, fromMs: 62_000, firstCommit, why }));
     await texts("#why .chips li").toEqual([
-      "Election took 12 ms",
       "No writes for 2.5 s",
+      "Election took 12 ms",
       "Last heartbeat 640 ms before the campaign",
       "Old leader stalled for 1.7 s",
       "Its disk was at least 4.2 s late",

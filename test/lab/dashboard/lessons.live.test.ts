@@ -313,6 +313,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       ["a window on a projector, which is as low as a phone", "beside", { viewport: { width: 853, height: 400 } }],
       ["a large phone on its side", "beside", { ...PHONE, viewport: { width: 932, height: 430 } }],
       ["a small phone on its side", "beside", { ...PHONE, viewport: { width: 667, height: 375 } }],
+      ["a phone of 640 x 360", "beside", { ...PHONE, viewport: { width: 640, height: 360 } }],
       ["an upright tablet", "below", { ...PHONE, viewport: { width: 768, height: 950 } }],
     ])("on %s, the logs stand %s the ring", async (_, place, device) => {
       const page = await open(LESSONS_FILE, "#figure-8/8", { ...device, ...STILL, locale: "zh-CN" });

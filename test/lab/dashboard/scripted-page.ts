@@ -53,9 +53,10 @@ export const leadership = (term: number, fields: object) => ({
  * Returns the address of a server that sends the description of a cluster, and then the messages. It keeps repeating
  * the description, so that the page does not take it for hung on a slow host.
  */
-export async function serveMessages(messages: readonly object[]): Promise<string> {
-  const server = await serveGreeting(() => [ABOUT, trace(), ...messages] as PageMessage[]);
-  const repeating = setInterval(() => server.trace(ABOUT as PageMessage), 1000);
+export async function serveMessages(messages: readonly object[], aboutFields: object = {}): Promise<string> {
+  const about = { ...ABOUT, ...aboutFields };
+  const server = await serveGreeting(() => [about, trace(), ...messages] as PageMessage[]);
+  const repeating = setInterval(() => server.trace(about as PageMessage), 1000);
   onTestFinished(() => clearInterval(repeating));
   return server.url;
 }

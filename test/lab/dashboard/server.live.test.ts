@@ -4,6 +4,7 @@ import { gzipSync } from "node:zlib";
 import { expect, onTestFinished, test } from "vitest";
 import { type Dashboard, openDashboard } from "../../../src/lab/dashboard/server.ts";
 import type { TraceRecord } from "../../../src/lib/raft/ports/trace.ts";
+import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from "../../../src/lib/store/keys/format.ts";
 
 async function served(port = 0) {
   const watched: boolean[] = [];
@@ -128,6 +129,16 @@ test("a command arrives unchanged, and an oversized one is refused with 413", as
   await arrived;
   expect(await statusOf(`${base}command`, { method: "POST", headers, body: "x".repeat(9000) })).toBe(413);
   expect(typed).toEqual(["put 名 value"]);
+});
+
+test("the largest write arrives even if JSON escapes every byte of it, and a larger body is refused with 413", async () => {
+  const { base, secret, actions } = await served();
+  const post = (body: string) =>
+    statusOf(`${base}action`, { method: "POST", headers: { authorization: `Bearer ${secret}` }, body });
+  const put = { type: "put", key: "\x01".repeat(KEY_BYTES_MAX), value: "\x01".repeat(VALUE_BYTES_MAX), language: "en" };
+  expect(await post(JSON.stringify(put))).toBe(204);
+  expect(await post(JSON.stringify(put) + " ".repeat(1024))).toBe(413);
+  expect(actions).toEqual([put]);
 });
 
 test("closing the dashboard ends the stream, and a port in use is refused", async () => {

@@ -56,13 +56,14 @@ async function withPage(
   environment: ClusterCommandEnvironment,
   onQuit: () => void,
 ): Promise<ConsoleView | ExitCode> {
-  const { dashboardPort: port, chaos } = settings;
+  const { dashboardPort: port, chaos, layout } = settings;
   try {
     const { openPageView } = await import("../../../lab/console/page-view.ts");
     const { view, url } = await openPageView(environment, {
       language,
       port: port ?? 0,
       takesCommands: chaos === null,
+      layout,
       onQuit,
       onChaos: (note) => own.chaos(note, environment.nowMs()),
     });

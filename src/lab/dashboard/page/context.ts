@@ -11,6 +11,8 @@ export interface Context {
   /** Sends a command of the prompt. */
   command(line: string): void;
   act(action: PageAction): void;
+  /** Brings the card of an election into view. */
+  showElection(term: number): void;
   toast(text: string, ok: boolean): void;
 }
 

@@ -1,7 +1,7 @@
 /** The buttons above the ring, which act on the cluster, and those below it, which control the slow motion. */
 import type { Context, View } from "./context.ts";
-import { button, html, icon, label, named, rebuild, set } from "./dom.ts";
-import { shownLeaderOf } from "./model.ts";
+import { button, countDoubleClickOnce, html, icon, label, named, rebuild, set } from "./dom.ts";
+import { shownSitesOf, splitCommand } from "./reach.ts";
 import { t } from "./text.ts";
 
 export function actionsView({ model, player, choice, command, act }: Context): View {
@@ -10,14 +10,9 @@ export function actionsView({ model, player, choice, command, act }: Context): V
     choice.term = null;
     command(line());
   };
-  /** Puts the leader on the side of the largest minority, which is the instructive case. */
   function partition(): string {
     const nodes = model.history.nodesAt(model.latestMs);
-    const ids = nodes.map(({ id }) => id);
-    const first = Math.max(0, ids.indexOf(shownLeaderOf(nodes)?.id ?? ""));
-    const rotated = [...ids.slice(first), ...ids.slice(0, first)];
-    const count = Math.max(1, Math.floor((ids.length - 1) / 2));
-    return `partition ${rotated.slice(0, count).join(" ")} | ${rotated.slice(count).join(" ")}`;
+    return splitCommand(nodes, shownSitesOf(model.about, nodes));
   }
   const toggleWrites = () => act({ type: "writes", isOn: model.about?.isWriting !== true });
   const writes = button({ id: "writes" }, toggleWrites, label("action.writes"));
@@ -43,8 +38,7 @@ export function actionsView({ model, player, choice, command, act }: Context): V
       label("action.add"),
     ),
   );
-  // A double click counts once. Its second click would crash the new leader, add another node, or stop the writes.
-  element.addEventListener("click", (event) => event.detail > 1 && event.stopPropagation(), { capture: true });
+  countDoubleClickOnce(element);
   return {
     element: named(element, "action.label"),
     show() {

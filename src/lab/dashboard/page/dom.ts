@@ -49,6 +49,20 @@ export function button(attributes: Attributes, onClick: () => void, ...children:
   return element;
 }
 
+/**
+ * Ignores the second click of a double click on the buttons in `element`. It would repeat what they do to the cluster,
+ * such as a crash of the leader, a write or a step of a story.
+ */
+export function countDoubleClickOnce<Target extends HTMLElement>(element: Target): Target {
+  const ignoreRepeat = (event: MouseEvent): void => {
+    if (event.detail < 2 || !(event.target instanceof Element) || event.target.closest("button") === null) return;
+    event.stopPropagation();
+    event.preventDefault();
+  };
+  element.addEventListener("click", ignoreRepeat, { capture: true });
+  return element;
+}
+
 const ICONS = {
   play: "M5 3l8 5-8 5z",
   pause: "M4 3h3v10H4zM9 3h3v10H9z",

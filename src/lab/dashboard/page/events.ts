@@ -1,19 +1,21 @@
 /** The event log, with the same lines as the terminal, and the prompt. */
 import type { Context, View } from "./context.ts";
-import { html, KeyedChildren, label, named, rebuild, set } from "./dom.ts";
+import { countDoubleClickOnce, html, KeyedChildren, label, named, rebuild, set } from "./dom.ts";
+import { lineField } from "./fields.ts";
 import { language } from "./text.ts";
 
-export function eventsView({ model, command }: Context): View {
+export function eventsView({ model, command, toast }: Context): View {
   const list = named(html("ol", { id: "lines", tabindex: 0 }), "panel.events");
   const children = new KeyedChildren(list, () => ({ element: html("li") }));
   const none = html("p", { class: "note" }, label("events.none"));
-  const attributes = { id: "line", autocomplete: "off", autocapitalize: "off", spellcheck: "false", maxlength: 1300 };
-  const input = named(html("input", attributes), "events.command", "placeholder");
-  const form = html("form", {}, input, html("button", {}, label("events.run")));
+  const input = lineField("command", "events.command", toast);
+  const form = html("form", {}, set(input.element, { id: "line" }), html("button", {}, label("events.run")));
   form.addEventListener("submit", (event) => {
     event.preventDefault();
-    if (input.value.trim() !== "") command(input.value);
-    input.value = "";
+    const line = input.read();
+    if (line === null) return;
+    if (line.trim() !== "") command(line);
+    input.element.value = "";
   });
   let shown = "";
   let isAtEnd = true;
@@ -25,7 +27,7 @@ export function eventsView({ model, command }: Context): View {
   }).observe(list);
 
   return {
-    element: html("div", { id: "events" }, none, list, form),
+    element: html("div", { id: "events" }, none, list, countDoubleClickOnce(form)),
     show() {
       set(form, { hidden: model.about?.takesCommands !== true });
       set(none, { hidden: model.lines.size > 0 });

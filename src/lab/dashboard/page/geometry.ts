@@ -23,6 +23,35 @@ export interface Layout {
   readonly viewBox: string;
   /** The upper left corner of the space, which reaches beyond the view box if it is wider than the stretched ring. */
   readonly corner: Point;
+  /** Present if the nodes stand in the areas of their sites, instead of on one ring. */
+  readonly sites?: SiteMap;
+}
+
+export interface SiteArea {
+  readonly name: string;
+  readonly nodes: readonly string[];
+  /** Includes the title, which stands on the upper edge of the area. */
+  readonly box: Box;
+}
+
+/** The way between two areas, from the middle of one to the middle of the other. */
+export interface SiteRoute {
+  readonly one: SiteArea;
+  readonly other: SiteArea;
+  /** The label of the round trip. */
+  readonly label: Box;
+}
+
+export interface SiteMap {
+  readonly areas: readonly SiteArea[];
+  readonly routes: readonly SiteRoute[];
+  /** The nodes whose labels stand above them. */
+  readonly labelledAbove: ReadonlySet<string>;
+  /** Returns the point at which the link between two nodes bends, unless it is straight. */
+  bendOf(one: string, other: string): Point | undefined;
+  /** False if a node has room for only one line. That is its fault if it has one, and otherwise its role. */
+  readonly hasDetails: boolean;
+  readonly fontSize: number;
 }
 
 export const NODE_RADIUS = 40;
@@ -103,6 +132,8 @@ export const placedBox = ({ x, y, width, height }: Box, place: Point, scale: num
   width: width * scale,
   height: height * scale,
 });
+
+export const centreOf = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 });
 
 export const overlaps = (a: Box, b: Box): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;

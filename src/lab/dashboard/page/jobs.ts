@@ -11,9 +11,9 @@ import {
   OVERDUE_MS,
   type OwnedShards,
 } from "../../../lib/operations/jobs/report.ts";
-import { PREFIX_LENGTH_MAX } from "../protocol.ts";
 import type { Context, View } from "./context.ts";
-import { type Child, html, KeyedChildren, label, named, rebuild, set, setText } from "./dom.ts";
+import { type Child, html, KeyedChildren, label, rebuild, set, setText } from "./dom.ts";
+import { filterField } from "./fields.ts";
 import { runsAxis, tickText } from "./job-runs.ts";
 import { t } from "./text.ts";
 
@@ -95,9 +95,8 @@ function noteOf(view: JobsView | null): string {
   return total === 0 ? t("jobs.none") : shown < total ? t("jobs.more") : "";
 }
 
-export function jobsView({ model, act }: Context): View {
-  const filter = named(html("input", { type: "search", maxlength: PREFIX_LENGTH_MAX }), "jobs.filter", "placeholder");
-  filter.addEventListener("input", () => act({ type: "jobs", filter: filter.value }));
+export function jobsView({ model, act, toast }: Context): View {
+  const filter = filterField("jobs.filter", toast, (text) => act({ type: "jobs", filter: text }));
   const schedules = html("ul", { id: "schedules" });
   const groups = html("ul", { id: "shards" });
   const scheduleTotals = html("small");

@@ -43,6 +43,13 @@ const context: Context = {
   choice: { term: null, panel: "logs" },
   command: (line) => void send(`command?lang=${language}`, line),
   act: (action) => void send("action", JSON.stringify(action)),
+  showElection(term) {
+    context.choice.term = term;
+    // In a wide window, the Jobs tab takes the room of the card.
+    if (context.choice.panel === "jobs") context.choice.panel = "logs";
+    update();
+    why.element.scrollIntoView({ block: "nearest" });
+  },
   toast(text, ok) {
     setText(set(toast, { class: ok ? null : "failed" }), text);
     clearTimeout(toastTimer);
@@ -78,7 +85,7 @@ const main = html(
 
 function momentShown(): Moment {
   const { atMs, mode } = player;
-  return { atMs, isLive: mode === "live", nodes: model.history.nodesAt(atMs), faults: model.faultsAt(atMs) };
+  return { atMs, isLive: mode === "live", ...model.situationAt(atMs) };
 }
 
 function update(): void {

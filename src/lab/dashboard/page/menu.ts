@@ -1,14 +1,21 @@
-/** The menu of a node or a link. Each item sends a command that could also be typed. */
+/** The menu of a node, a link or a site. Each item sends a command that could also be typed. */
 
 import { formatSpan } from "../../../i18n/format.ts";
 import type { PlainPageKey } from "../../../i18n/page-messages.ts";
 import type { NodeAt } from "../history.ts";
-import type { About } from "../protocol.ts";
+import { type About, siteInCommand } from "../protocol.ts";
 import type { Context } from "./context.ts";
 import { button, html, rebuild, setText } from "./dom.ts";
-import type { Moment } from "./model.ts";
+import type { Model, Moment } from "./model.ts";
+import { roundTripMs, type ShownSite, shownSitesOf } from "./reach.ts";
 import { roleName, timeLeftMs } from "./ring-nodes.ts";
+import { formatRoundTrip } from "./ring-sites.ts";
 import { t } from "./text.ts";
+
+export type MenuSubject =
+  | { readonly type: "node"; readonly id: string }
+  | { readonly type: "link"; readonly one: string; readonly other: string }
+  | { readonly type: "site"; readonly name: string };
 
 type Item = readonly [label: PlainPageKey, command: string];
 
@@ -33,13 +40,40 @@ const linkItems = (link: string): Item[] => [
   ["action.heal", "heal"],
 ];
 
-type Fact = readonly [label: PlainPageKey, value: string | number];
+function siteItems(name: string, nodes: readonly NodeAt[]): Item[] {
+  const listed = (isDown: boolean): string =>
+    nodes.flatMap((node) => (node.isDown === isDown ? node.id : [])).join(" ");
+  const running = listed(false);
+  const down = listed(true);
+  const ofRunning: Item[] = [
+    ["action.crashSite", `crash ${running}`],
+    ["action.pauseSite", `pause ${running} for 5s`],
+    ["action.slowSite", `disk ${running} slow 100ms for 15s`],
+  ];
+  const ofDown: Item[] = [["action.restartSite", `restart ${down}`]];
+  return [
+    ["action.isolate", `isolate ${siteInCommand(name)} for 15s`],
+    ...(running === "" ? [] : ofRunning),
+    ...(down === "" ? [] : ofDown),
+    ["action.heal", "heal"],
+  ];
+}
 
-function factsOf(node: NodeAt, atMs: number, about: About | null): Fact[] {
+type Fact = readonly [label: string, value: string | number];
+
+function siteFacts(name: string, sites: readonly ShownSite[], about: About | null): Fact[] {
+  const others = sites.map((site) => site.name).filter((other) => other !== name);
+  return [
+    [t("site.nodes"), sites.find((site) => site.name === name)?.nodes.join(", ") || "–"],
+    ...others.map((site): Fact => [t("site.roundTrip", { site }), formatRoundTrip(roundTripMs(about, name, site))]),
+  ];
+}
+
+function nodeFacts(node: NodeAt, atMs: number, about: About | null): Fact[] {
   const site = about?.sites?.[node.id];
   const { view } = node;
   const leftMs = timeLeftMs(node, atMs);
-  return [
+  const facts: (readonly [PlainPageKey, string | number])[] = [
     ...(site ? [["node.site", site] as const] : []),
     ["node.role", roleName(node, about?.isAttached === true)],
     ["node.term", view?.term ?? "–"],
@@ -49,6 +83,33 @@ function factsOf(node: NodeAt, atMs: number, about: About | null): Fact[] {
     ["node.commit", view?.commit ?? "–"],
     ["node.applied", view?.applied ?? "–"],
   ];
+  return facts.map(([key, value]) => [t(key), value]);
+}
+
+interface MenuContent {
+  readonly heading: string;
+  readonly rows: readonly Fact[];
+  readonly offered: readonly Item[];
+}
+
+function contentOf(subject: MenuSubject, { nodes, atMs }: Moment, { about, history, latestMs }: Model): MenuContent {
+  // A command acts on the present, whichever moment is shown.
+  const present = history.nodesAt(latestMs);
+  switch (subject.type) {
+    case "link":
+      return { heading: t("ring.link", subject), rows: [], offered: linkItems(`${subject.one}<>${subject.other}`) };
+    case "site": {
+      const { name } = subject;
+      const own = present.filter(({ id }) => about?.sites?.[id] === name);
+      const rows = siteFacts(name, shownSitesOf(about, nodes), about);
+      return { heading: t("site.title", { site: name }), rows, offered: siteItems(name, own) };
+    }
+    case "node": {
+      const isSubject = ({ id }: NodeAt): boolean => id === subject.id;
+      const rows = nodes.filter(isSubject).flatMap((node) => nodeFacts(node, atMs, about));
+      return { heading: subject.id, rows, offered: present.filter(isSubject).flatMap(nodeItems) };
+    }
+  }
 }
 
 const MARGIN_PX = 8;
@@ -59,20 +120,13 @@ export function menuView({ model, player, command }: Context) {
   const items = html("div", { class: "items" });
   const attributes = { id: "menu", popover: "auto", role: "dialog", tabindex: -1, "aria-labelledby": "menu-title" };
   const element = html("div", attributes, title, facts, items);
-  /** One id for a node, and two for a link. */
-  let ids: readonly string[] = [];
+  let subject: MenuSubject | null = null;
 
-  function show({ nodes, atMs }: Moment): void {
-    if (!element.matches(":popover-open")) return;
-    const [one = "", other] = ids;
-    const node = other === undefined ? nodes.find(({ id }) => id === one) : undefined;
-    setText(title, other === undefined ? one : t("ring.link", { one, other }));
-    const rows = node === undefined ? [] : factsOf(node, atMs, model.about);
-    rebuild(facts, rows, () => rows.flatMap(([key, value]) => [html("dt", {}, t(key)), html("dd", {}, String(value))]));
-    // A command acts on the present, whichever moment is shown.
-    const present = model.history.nodesAt(model.latestMs).find(({ id }) => id === one);
-    const offered =
-      other === undefined ? (present === undefined ? [] : nodeItems(present)) : linkItems(`${one}<>${other}`);
+  function show(moment: Moment): void {
+    if (subject === null || !element.matches(":popover-open")) return;
+    const { heading, rows, offered } = contentOf(subject, moment, model);
+    setText(title, heading);
+    rebuild(facts, rows, () => rows.flatMap(([name, value]) => [html("dt", {}, name), html("dd", {}, String(value))]));
     const choose = (line: string): void => {
       element.hidePopover();
       player.goLive();
@@ -86,15 +140,15 @@ export function menuView({ model, player, command }: Context) {
   }
 
   /** Opens the menu beside `anchor`, within the window. */
-  function open(of: readonly string[], anchor: Element, moment: Moment): void {
-    ids = of;
+  function open(of: MenuSubject, anchor: Element, moment: Moment): void {
+    subject = of;
     element.showPopover();
     show(moment);
     const { x, y, width, height } = anchor.getBoundingClientRect();
     const inside = (wanted: number, size: number, space: number): string =>
       `${Math.max(MARGIN_PX, Math.min(wanted, space - size - MARGIN_PX))}px`;
-    element.style.left = inside(x + (of.length === 1 ? width : width / 2), element.offsetWidth, innerWidth);
-    element.style.top = inside(y + (of.length === 1 ? 0 : height / 2), element.offsetHeight, innerHeight);
+    element.style.left = inside(x + (of.type === "link" ? width / 2 : width), element.offsetWidth, innerWidth);
+    element.style.top = inside(y + (of.type === "link" ? height / 2 : 0), element.offsetHeight, innerHeight);
     (items.querySelector("button") ?? element).focus();
   }
 

@@ -30,8 +30,6 @@ const LIVE_DELAY_MS = 200;
 /** While the cluster is traced, every running node has a record within this time. */
 const RECORDED_WITHIN_MS = 1500;
 
-export type LinkState = "ok" | "faulty" | "cut";
-
 export class Model {
   readonly history = new DashboardHistory();
   /** False before the server's stream has opened, and while it is silent or has ended. */
@@ -116,6 +114,11 @@ export class Model {
     return this.faults.filter((fault) => isActiveAt(fault, atMs));
   }
 
+  /** Returns the nodes and the faults of a moment. */
+  situationAt(atMs: number): Situation {
+    return { nodes: this.history.nodesAt(atMs), faults: this.faultsAt(atMs) };
+  }
+
   /** The first leadership is kept for the story of the first election. */
   #setLeadership(leadership: Leadership): void {
     this.#leaderships.set(leadership.term, leadership);
@@ -139,27 +142,20 @@ export class Model {
 export const isActiveAt = ({ fromMs, untilMs }: FaultMark, atMs: number): boolean =>
   fromMs <= atMs && (untilMs === null || atMs < untilMs);
 
-/** Returns the state of the link from one node to another. */
-export function linkState(faults: readonly FaultMark[], from: string, to: string): LinkState {
-  const links = faults
-    .flatMap(({ links }) => links)
-    .filter((one) => (one.from ?? from) === from && (one.to ?? to) === to);
-  const isOffline = faults.some(
-    ({ kind, nodes }) => kind === "disconnect" && (nodes.includes(from) || nodes.includes(to)),
-  );
-  return isOffline || links.some(({ isCut }) => isCut) ? "cut" : links.length > 0 ? "faulty" : "ok";
-}
-
 /** Returns the running node that leads in the highest term. */
 export const shownLeaderOf = (nodes: readonly NodeAt[]): NodeAt | undefined =>
   nodes
     .filter(({ isDown, view }) => !isDown && view?.role === "leader")
     .sort((a, b) => (b.view?.term ?? 0) - (a.view?.term ?? 0))[0];
 
-/** The cluster at the moment that the page shows. */
-export interface Moment {
-  readonly atMs: number;
-  readonly isLive: boolean;
+/** The nodes at one moment, and the faults that are in force then. */
+export interface Situation {
   readonly nodes: readonly NodeAt[];
   readonly faults: readonly FaultMark[];
+}
+
+/** The cluster at the moment that the page shows. */
+export interface Moment extends Situation {
+  readonly atMs: number;
+  readonly isLive: boolean;
 }

@@ -1,16 +1,16 @@
 /** Draws the nodes of the ring: role, term, vote and faults. */
 import type { NodeAt } from "../history.ts";
-import type { About, FaultMark } from "../protocol.ts";
+import type { FaultMark } from "../protocol.ts";
 import { type Child, KeyedChildren, rebuild, set, setText, svg, termClass } from "./dom.ts";
 import { ARC_RADIUS, type Box, type Layout, NODE_RADIUS, placedBox, translate } from "./geometry.ts";
 import type { Moment } from "./model.ts";
+import { votersOf } from "./reach.ts";
 import { isLargeTerm, shortTerm } from "./short-numbers.ts";
 import { t } from "./text.ts";
 
 /** An id of this many characters fits the disc at the normal font size. */
 const ID_LENGTH_FITTING = 5;
 const ID_LENGTH_MAX = 11;
-const SITE_LENGTH_MAX = 12;
 /** An id of this many characters fits the disc in the larger font of a small ring. */
 const ID_LENGTH_SHORT = 3;
 /** The distance between a node's role and its detail. */
@@ -27,9 +27,8 @@ export function roleName({ isDown, isStarting, isRemoved, view }: NodeAt, isAtta
   return t(view.role === "follower" && !view.isVoter ? "role.learner" : `role.${view.role}`);
 }
 
-/** The node's menu has the whole name of a long site. */
-const siteLabel = (site: string): string =>
-  site.length > SITE_LENGTH_MAX ? `${site.slice(0, SITE_LENGTH_MAX - 1)}…` : site;
+const shortRoleName = (node: NodeAt, isAttached: boolean): string =>
+  stateClass(node) === "preCandidate" ? t("role.preCandidate.short") : roleName(node, isAttached);
 
 export function stateClass({ isDown, isStarting, isRemoved, view }: NodeAt): string {
   if (isRemoved) return "removed";
@@ -55,8 +54,7 @@ function faultName({ id, view, isDown }: NodeAt, faults: readonly FaultMark[]): 
 function detailOf(node: NodeAt, { nodes, atMs }: Moment): string {
   const { view, isDown, isRemoved } = node;
   if (view === null || isDown || isRemoved) return "";
-  const voters = nodes.filter((one) => !one.isRemoved && one.view?.isVoter !== false);
-  const size = voters.length;
+  const size = votersOf(nodes).length;
   if (view.role === "leader")
     return view.fullLeaseMs > 0 ? t(timeLeftMs(node, atMs) ? "ring.lease" : "ring.noLease") : "";
   // A candidate has voted for itself, although it lists that vote only once the vote is on disk.
@@ -78,7 +76,6 @@ function createNode(id: string) {
   const term = svg("text", { class: "term", y: 24 });
   const role = svg("text", { class: "role" });
   const detail = svg("text");
-  const site = svg("text", { class: "site" });
   const element = svg(
     "g",
     { "data-node": id, role: "button", tabindex: 0, "aria-haspopup": "dialog" },
@@ -89,17 +86,15 @@ function createNode(id: string) {
     svg("path", { class: "cross", d: "M-5-31l10 10m0-10l-10 10" }),
     svg("text", { class: idClass, y: 6 }, shownId),
     // The spaces separate the parts of the accessible name.
-    ...[term, role, detail, site].flatMap((text) => [" ", text]),
+    ...[term, role, detail].flatMap((text) => [" ", text]),
   );
-  return { element, term, role, detail, site };
+  return { element, term, role, detail };
 }
 
 interface NodeOptions {
   /** The node that the current message or event concerns. */
   readonly active: string | null;
   readonly isAttached: boolean;
-  /** The site of each node, if the cluster has sites. */
-  readonly sites?: About["sites"];
 }
 
 export function ringNodes() {
@@ -108,9 +103,12 @@ export function ringNodes() {
   let measurers: (() => Box)[] = [];
   let boxes: readonly Box[] | null = null;
 
-  function show(moment: Moment, layout: Layout, { active, isAttached, sites }: NodeOptions): void {
-    const { places, scale, textScale, unitPx } = layout;
+  function show(moment: Moment, layout: Layout, { active, isAttached }: NodeOptions): void {
+    const { places, scale, textScale, unitPx, sites } = layout;
     const line = LINE * textScale;
+    // The labels of a site's node may be much larger, and must still clear its arc.
+    const belowY = 77 + (sites === undefined ? 0 : line - LINE);
+    const hasDetails = sites?.hasDetails ?? true;
     measurers = [];
     boxes = null;
     children.update(
@@ -118,21 +116,22 @@ export function ringNodes() {
       (drawn, node) => {
         const { id, view } = node;
         const place = places.get(id) ?? { x: 0, y: 0 };
-        const role = roleName(node, isAttached);
         const fault = faultName(node, moment.faults);
-        const detail = fault ?? detailOf(node, moment);
+        const role = hasDetails ? roleName(node, isAttached) : fault === null ? shortRoleName(node, isAttached) : "";
+        const detail = fault ?? (hasDetails ? detailOf(node, moment) : "");
         const isCompact = unitPx * scale < COMPACT_BELOW_PX && (view?.term ?? 0) <= COMPACT_TERM_MAX;
         const states = [stateClass(node), termClass(view?.term ?? 0), fault && "faulty", id === active && "active"];
         set(drawn.element, {
           class: ["node", ...states, isCompact && "compact"].filter(Boolean).join(" "),
           transform: `${translate(place)} scale(${scale})`,
         });
-        const isAbove = place.y < 0;
+        const isAbove = sites?.labelledAbove.has(id) ?? place.y < 0;
         rebuild(drawn.term, [view?.term, isCompact], () => (view === null ? [] : termLabel(view.term, isCompact)));
-        setText(set(drawn.role, { y: isAbove ? (detail === "" ? -64 : -64 - line) : 77 }), role);
-        setText(set(drawn.detail, { class: "detail", y: isAbove ? -64 : 77 + line }), detail);
-        // The site stands on the inner side, because the margin has no room for a third or a longer line.
-        setText(set(drawn.site, { y: isAbove ? 72 : -58 }), siteLabel(sites?.[id] ?? ""));
+        setText(set(drawn.role, { y: isAbove ? (detail === "" ? -64 : -64 - line) : belowY }), role);
+        setText(
+          set(drawn.detail, { class: "detail", y: isAbove ? -64 : role === "" ? belowY : belowY + line }),
+          detail,
+        );
         for (const text of drawn.element.querySelectorAll("text"))
           if (text.textContent !== "") measurers.push(() => placedBox(text.getBBox(), place, scale));
       },

@@ -4,7 +4,8 @@
  * waiting is slowed only a little.
  */
 import type { MessageView, TraceRecord } from "../../../lib/raft/ports/trace.ts";
-import { linkState, type Model } from "./model.ts";
+import type { Model } from "./model.ts";
+import { linkState } from "./reach.ts";
 import { describeStep, isHeartbeat } from "./steps.ts";
 import { TimeScale } from "./time-scale.ts";
 

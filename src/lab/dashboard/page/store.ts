@@ -4,10 +4,10 @@
  */
 import { formatBytes, formatSpan } from "../../../i18n/format.ts";
 import type { LeaseView, LockView, NamespaceView } from "../../../lib/raft/ports/trace.ts";
-import { PREFIX_LENGTH_MAX } from "../protocol.ts";
 import type { Context, View } from "./context.ts";
-import { button, html, label, named, rebuild, set, setText } from "./dom.ts";
+import { button, countDoubleClickOnce, html, label, named, rebuild, set, setText } from "./dom.ts";
 import { exactText } from "./exact-text.ts";
+import { filterField, lineField, valueField } from "./fields.ts";
 import { keyTable } from "./key-table.ts";
 import { language, t } from "./text.ts";
 
@@ -44,7 +44,7 @@ const useOf = ({ bytes, quotaBytes }: NamespaceView): string =>
     quota: `${formatBytes(quotaBytes)}B`,
   });
 
-export function storeView({ model, act }: Context): View {
+export function storeView({ model, act, toast }: Context): View {
   const locks = named(html("div", { id: "locks", role: "group", tabindex: 0 }), "store.locks");
   const leases = named(html("div", { id: "leases", role: "group", tabindex: 0 }), "store.leases");
   const filterBy = (text: string): void => act({ type: "prefix", prefix: text });
@@ -59,8 +59,7 @@ export function storeView({ model, act }: Context): View {
   const allKeys = button({}, () => filterBy(""), label("store.allKeys"));
   const count = html("small");
   const source = note("");
-  const prefix = named(html("input", { type: "search", maxlength: PREFIX_LENGTH_MAX }), "store.prefix", "placeholder");
-  prefix.addEventListener("input", () => filterBy(prefix.value));
+  const prefix = filterField("store.prefix", toast, filterBy);
   const choice = named(html("select"), "store.namespace", "title");
   const use = html("small");
   choice.addEventListener("change", () => act({ type: "namespace", name: choice.value }));
@@ -70,12 +69,16 @@ export function storeView({ model, act }: Context): View {
     html("h3", {}, label("store.namespace"), " ", use),
     choice,
   );
-  const key = named(html("input", { required: true, maxlength: 256 }), "store.key", "placeholder");
-  const value = named(html("input", { maxlength: 1000 }), "store.value", "placeholder");
-  const form = html("form", {}, key, value, html("button", {}, label("store.put")));
+  const keyInput = lineField("key", "store.key", toast);
+  const valueInput = valueField(toast);
+  const form = html("form", {}, keyInput.element, valueInput.element, html("button", {}, label("store.put")));
   form.addEventListener("submit", (event) => {
     event.preventDefault();
-    act({ type: "put", key: key.value, value: value.value, language });
+    const key = keyInput.read();
+    const value = valueInput.read();
+    if (key === null || value === null) return;
+    if (!key.startsWith(model.store?.prefix ?? "")) filterBy("");
+    act({ type: "put", key, value, language });
   });
   const element = html(
     "div",
@@ -94,7 +97,7 @@ export function storeView({ model, act }: Context): View {
   );
 
   return {
-    element,
+    element: countDoubleClickOnce(element),
     show() {
       const { namespace } = model.store?.store ?? {};
       // The form writes to `default`.

@@ -3,7 +3,7 @@ import { PAGE_CATALOGS, type PageKey } from "../../../i18n/page-messages.ts";
 import { fill } from "../../../i18n/translator.ts";
 import { type Scene, STORY_STEPS, type StoryMessage, type StoryName } from "../protocol.ts";
 import type { Context, View } from "./context.ts";
-import { button, html, label, named, rebuild, set, setText } from "./dom.ts";
+import { button, countDoubleClickOnce, html, label, named, rebuild, set, setText } from "./dom.ts";
 import { language, t } from "./text.ts";
 
 const NAMES = Object.keys(STORY_STEPS) as StoryName[];
@@ -12,7 +12,7 @@ export function storyListView({ model, act }: Context): View {
   const buttons = NAMES.map((name) => button({}, () => act({ type: "story", name }), label(`story.${name}`)));
   const element = html("nav", { id: "stories" }, html("span", {}, label("story.label")), ...buttons);
   return {
-    element: named(element, "story.label"),
+    element: named(countDoubleClickOnce(element), "story.label"),
     show() {
       set(element, { hidden: model.about?.takesCommands !== true });
       for (const [at, one] of buttons.entries()) set(one, { "aria-pressed": String(NAMES[at] === model.story?.name) });
@@ -68,7 +68,7 @@ export function storyView({ model, player, choice, act }: Context): View {
   );
 
   return {
-    element,
+    element: countDoubleClickOnce(element),
     show() {
       const { story } = model;
       const key = story?.name ? `${story.name} ${story.step} ${story.failure === null}` : "";

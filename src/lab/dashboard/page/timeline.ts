@@ -28,7 +28,7 @@ function inLanes(faults: readonly FaultMark[]): (FaultMark & { readonly lane: nu
   });
 }
 
-export function timelineView({ model, player, choice }: Context): View {
+export function timelineView({ model, player, choice, showElection }: Context): View {
   let range: TimeRange = [0, 1];
   let widthPx = 0;
   const percentOf = (atMs: number): number =>
@@ -45,10 +45,7 @@ export function timelineView({ model, player, choice }: Context): View {
   };
   const bands = layer("bands", (key) => {
     const [term] = key.split(" ");
-    return button({ "data-term": Number(term) }, () => {
-      choice.term = Number(term);
-      document.getElementById("why")?.scrollIntoView({ block: "nearest" });
-    });
+    return button({ "data-term": Number(term) }, () => showElection(Number(term)));
   });
   const gaps = layer("gaps", () => html("span"));
   const faults = layer("faults", () => html("span"));

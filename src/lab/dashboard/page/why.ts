@@ -8,6 +8,7 @@ import { ballotsOf, type ShownBallot } from "./ballots.ts";
 import type { Context, View } from "./context.ts";
 import { button, type Child, html, icon, label, named, rebuild, set, setText } from "./dom.ts";
 import type { Model } from "./model.ts";
+import { lostSitesOf, shownSitesOf } from "./reach.ts";
 import { shortIndexInText, shortTerm, tooltipFor } from "./short-numbers.ts";
 import { language, t } from "./text.ts";
 
@@ -38,14 +39,20 @@ function outageOf(leadership: Leadership, { leaderships, gaps }: Model): string 
   return t(isWhole ? "why.outage" : "why.outageAtLeast", { time: formatOutage(leadership) });
 }
 
-function evidenceOf({ why, steppedDown }: Leadership, outage: string | null): string[] {
+/** Names the sites that were lost when the leader won. */
+function lostSitesText({ fromMs }: Leadership, model: Model): string[] {
+  const situation = model.situationAt(fromMs);
+  const lost = lostSitesOf(situation, shownSitesOf(model.about, situation.nodes));
+  return [...lost].map(([site, loss]) => t(`why.site.${loss}`, { site }));
+}
+
+function evidenceOf({ why, steppedDown }: Leadership): string[] {
   if (why === null) return [];
   const { askedMs, silenceMs, stops, diskOwesMs, missedBy } = why.evidence;
   const timed = (key: `why.${"asked" | "silence" | "stall" | "disk"}`, ms: number | null) =>
     ms === null ? [] : [t(key, { time: formatSpan(ms) })];
   return [
     ...timed("why.asked", askedMs),
-    ...(outage === null ? [] : [outage]),
     ...timed("why.silence", silenceMs),
     ...(steppedDown === null ? [] : [t("why.steppedDown", { cause: steppedDown[language] })]),
     ...timed("why.stall", stops.length === 0 ? null : Math.max(...stops.map((stall) => stall.forMs))),
@@ -105,6 +112,8 @@ export function whyView({ model, player, choice }: Context): View {
     document.querySelector(".ring")?.scrollIntoView({ block: "nearest" });
   }
   const title = html("h2", { id: "why-title" });
+  // These facts stand first, because the rest of a long card has to be scrolled to.
+  const headline = html("ul", { id: "why-headline", class: "chips" });
   const body = html("dl");
   const earlier = named(button({}, move(-1), icon("left")), "why.earlier", "title");
   const later = named(button({}, move(1), icon("right")), "why.later", "title");
@@ -114,6 +123,7 @@ export function whyView({ model, player, choice }: Context): View {
     "section",
     { id: "why", class: "card", tabindex: 0, "aria-labelledby": "why-title" },
     head,
+    headline,
     body,
   );
   markHiddenRest(element, body);
@@ -124,7 +134,7 @@ export function whyView({ model, player, choice }: Context): View {
     show() {
       const leadership = chosen();
       const moments = leadership === undefined ? null : model.history.election(leadership);
-      set(element, { hidden: Boolean(model.story?.name) });
+      set(element, { hidden: Boolean(model.story?.name) && choice.term === null });
       set(earlier, { disabled: chosen(-1) === undefined });
       set(later, { disabled: chosen(1) === undefined });
       set(replay, { disabled: moments === null });
@@ -134,10 +144,15 @@ export function whyView({ model, player, choice }: Context): View {
       );
       const ballots = leadership && moments && ballotsOf(model.history, leadership, moments);
       const outage = leadership === undefined ? null : outageOf(leadership, model);
-      rebuild(body, [leadership, ballots, outage], () => {
+      const lostSites = leadership === undefined ? [] : lostSitesText(leadership, model);
+      rebuild(headline, [lostSites, outage], () => [
+        ...lostSites.map((text) => html("li", { class: "lost" }, text)),
+        outage !== null && html("li", {}, outage),
+      ]);
+      rebuild(body, [leadership, ballots], () => {
         if (leadership === undefined) return [];
         const campaign = campaignOf(leadership);
-        const evidence = evidenceOf(leadership, outage).map((text) => html("li", {}, text));
+        const evidence = evidenceOf(leadership).map((text) => html("li", {}, text));
         return [
           ...row("why.cause", causeOf(leadership)),
           ...(campaign === null ? [] : row("why.campaign", campaign)),
