@@ -22,6 +22,8 @@ export const PROMPT_EN = {
   "prompt.noClear": "Earlier output cannot be cleared. Type help to see the commands.",
   "prompt.needsLink": "use the command link. For all links: {example}",
   "prompt.oneLink": "For one link: {example}",
+  "prompt.isSite": "{site} is a site, and this command takes nodes. To lose the whole site, type: {example}",
+  "prompt.nodesOfSite": "The nodes of {site}: {nodes}",
   "prompt.needsSides": 'put "|" between the sides, and each node on one side only.',
   "prompt.twoMeanings": "{name} is also the name of a client, so it has two meanings in a partition.",
   "prompt.tooFewToPartition": "a partition needs at least two nodes; type add to add one.",
@@ -232,5 +234,6 @@ export const PROMPT_EN = {
   "prompt.column.applied": "index of the last entry that it has executed",
   "prompt.column.log": "bytes that its log and snapshots take on disk",
   "prompt.column.snapshot": "index of the last entry in its latest snapshot, or 0 without one",
+  "prompt.help.siteForms": "In a cluster with --sites:",
   "prompt.help.forms": "Examples:",
 } as const;

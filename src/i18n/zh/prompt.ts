@@ -22,6 +22,8 @@ export const PROMPT_ZH: Readonly<Record<keyof typeof PROMPT_EN, string>> = {
   "prompt.noClear": "已有的输出无法清除。输入 help 可查看所有命令。",
   "prompt.needsLink": "请使用 link 命令。作用于所有链路：{example}",
   "prompt.oneLink": "只作用于一条链路：{example}",
+  "prompt.isSite": "{site} 是站点，而这个命令只接受节点。要让整个站点失联，请输入：{example}",
+  "prompt.nodesOfSite": "{site} 的节点：{nodes}",
   "prompt.needsSides": "请用“|”隔开分区的各方，每个节点只能属于一方。",
   "prompt.twoMeanings": "{name} 同时也是一个客户端的名字，所以它在分区中有两种含义。",
   "prompt.tooFewToPartition": "分区至少需要两个节点；可以输入 add 添加节点。",
@@ -230,5 +232,6 @@ export const PROMPT_ZH: Readonly<Record<keyof typeof PROMPT_EN, string>> = {
   "prompt.column.applied": "该节点已执行的最后一个条目的索引",
   "prompt.column.log": "日志和快照在磁盘上占用的字节数",
   "prompt.column.snapshot": "最新快照包含的最后一个条目的索引；没有快照时为 0",
+  "prompt.help.siteForms": "集群使用 --sites 时：",
   "prompt.help.forms": "写法：",
 };

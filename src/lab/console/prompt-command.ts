@@ -50,6 +50,8 @@ export type PromptProblem =
   | { readonly type: "notUnderstood"; readonly keyword: string; readonly problem: SyntaxProblem }
   /** The line names a condition of a link, such as `drop 2%`, without the command `link`. */
   | { readonly type: "needsLink"; readonly column: number; readonly condition: string }
+  /** A fault of nodes or links names a site, as in `crash eu`. `nodes` are those of the site. */
+  | { readonly type: "needsNodes"; readonly column: number; readonly site: string; readonly nodes: readonly string[] }
   | { readonly type: "simulatedOnly"; readonly column: number; readonly keyword: string };
 
 export type ParsedLine =

@@ -103,7 +103,7 @@ export class PromptExecutor {
       case "help":
         if (command.about === "table") return tableHelpLines(translate);
         return command.about !== null && isPromptKeyword(command.about)
-          ? commandHelpLines(translate, command.about, isOnPage)
+          ? commandHelpLines(translate, command.about, isOnPage, placesOf(cluster).sites)
           : promptHelpLines(translate, columns(), isOnPage);
       case "fault":
         return [await this.#fault(command)];

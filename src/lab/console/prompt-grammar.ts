@@ -14,7 +14,7 @@ import { type ExpectedToken, ParseError, type SyntaxProblem, TokenCursor } from 
 import { Names, NODE_ID, needNode, needNumber, takeLifetime, takeNode } from "../scenario/language/keywords.ts";
 import { takeFault, takeFaultEnding } from "../scenario/language/parse-fault.ts";
 import { failAt, type KeyCommand, needKeyCommand } from "../scenario/language/parse-key.ts";
-import { type ParsedLine, type PromptCommand, SEED_MAX } from "./prompt-command.ts";
+import { type ParsedLine, type PromptCommand, type PromptProblem, SEED_MAX } from "./prompt-command.ts";
 import { guessedCondition } from "./prompt-guesses.ts";
 import {
   isPromptKeyword,
@@ -56,8 +56,18 @@ export function parsePromptLine(line: string, nodeIds: readonly string[], places
     return { type: "command", command: commandOf(keyword, line, new ClusterNames(nodeIds, places)) };
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
-    return { type: "problem", problem: { type: "notUnderstood", keyword, problem: error.problem } };
+    return { type: "problem", problem: problemOf(keyword, error.problem, places) };
   }
+}
+
+/** A user who gives a site to a fault of nodes wants to lose the site. `restart` and `resume` only end faults. */
+function problemOf(keyword: string, problem: SyntaxProblem, { sites, nodeSites }: Places): PromptProblem {
+  const { found: site, expected, column } = problem;
+  const breaks = LIVE_FAULT_KEYWORDS.includes(keyword) && keyword !== "restart" && keyword !== "resume";
+  const wantsNode = expected.some((one) => one.type === "kind" && one.kind === "node");
+  if (!breaks || !wantsNode || !sites.includes(site)) return { type: "notUnderstood", keyword, problem };
+  const nodes = [...nodeSites].filter(([, one]) => one === site).map(([id]) => id);
+  return { type: "needsNodes", column, site, nodes };
 }
 
 const faultNameOf = (keyword: string): string => (keyword === "power" ? "power loss" : keyword);

@@ -5,6 +5,7 @@
 import type { Translate } from "../../i18n/messages.ts";
 import { suggest } from "../../i18n/suggest.ts";
 import { clipText, columns, printable, textWidth } from "../../i18n/text-width.ts";
+import { siteInCommand } from "../dashboard/protocol.ts";
 import type { ExpectedToken } from "../scenario/language/cursor.ts";
 import type { PromptProblem } from "./prompt-command.ts";
 import {
@@ -31,6 +32,11 @@ export function problemLines(translate: Translate, problem: PromptProblem, nodeI
       return unknownLines(translate, problem.keyword);
     case "needsLink":
       return linkLines(translate, problem.condition, nodeIds);
+    case "needsNodes": {
+      const { site, nodes } = problem;
+      const ownNodes = nodes.length === 0 ? [] : [translate("prompt.nodesOfSite", { site, nodes: nodes.join(" ") })];
+      return [translate("prompt.isSite", { site, example: `isolate ${siteInCommand(site)}` }), ...ownNodes];
+    }
     case "simulatedOnly":
       return [translate("prompt.simulatedOnly", { keyword: problem.keyword })];
     case "notUnderstood": {
@@ -163,11 +169,28 @@ const FORMS: Readonly<Record<PromptKeyword, readonly string[]>> = {
 
 export const formsOf = (keyword: PromptKeyword): readonly string[] => FORMS[keyword];
 
-export const commandHelpLines = (translate: Translate, keyword: PromptKeyword, isOnPage = false): string[] => [
-  `${keyword}: ${purposeOf(translate, keyword, isOnPage)}`,
-  translate("prompt.help.forms"),
-  ...FORMS[keyword].map((form) => `  ${form}`),
-];
+/** The examples name the cluster's own sites, if it has several. */
+function siteFormsOf(keyword: PromptKeyword, sites: readonly string[]): string[] {
+  const [first, ...others] = sites.length > 1 ? sites.map(siteInCommand) : ["eu", "us", "asia"];
+  if (keyword === "isolate") return [`isolate ${first}`, `isolate ${first} 30s`];
+  return keyword === "partition" ? [`partition ${first} | ${others.join(" ")}`] : [];
+}
+
+export function commandHelpLines(
+  translate: Translate,
+  keyword: PromptKeyword,
+  isOnPage = false,
+  sites: readonly string[] = [],
+): string[] {
+  const indented = (forms: readonly string[]): string[] => forms.map((form) => `  ${form}`);
+  const siteForms = siteFormsOf(keyword, sites);
+  return [
+    `${keyword}: ${purposeOf(translate, keyword, isOnPage)}`,
+    translate("prompt.help.forms"),
+    ...indented(FORMS[keyword]),
+    ...(siteForms.length === 0 ? [] : [translate("prompt.help.siteForms"), ...indented(siteForms)]),
+  ];
+}
 
 const EXPLAINED_COLUMNS = [
   "currentTerm",
