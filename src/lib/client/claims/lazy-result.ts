@@ -17,16 +17,19 @@ interface Observable {
 }
 
 const FROM_GENERATOR = "a function that returns a promise of its task, such as an async function that loops over it";
+const FROM_OBSERVABLE = "a function that returns a promise, or a stream whose Symbol.observable gives an Observable";
 
 /**
  * Resolves when the work has returned, and the Observable that it may have returned has completed.
  * @throws what the work throws or its Observable emits as an error; the reason of the work's signal if that aborts
- * before the Observable completes; GraftError INVALID_OPTION if the work returns a generator
+ * before the Observable completes; GraftError INVALID_OPTION if the work returns a generator, or an
+ * Observable to which nobody can subscribe
  */
 export async function performTask<Given extends Grant>(work: (grant: Given) => unknown, grant: Given): Promise<void> {
   const result = await work(grant);
-  if (typeof result !== "object" || result === null) return;
-  if (isObservable(result)) return await untilComplete(result, grant.signal);
+  if ((typeof result !== "object" && typeof result !== "function") || result === null) return;
+  const observable = observableOf(result);
+  if (observable !== null) return await untilComplete(observable, grant.signal);
   if (isGenerator(result)) throw invalidOption("work", "a function that returns a generator", FROM_GENERATOR);
 }
 
@@ -51,13 +54,18 @@ async function untilComplete(observable: Observable, signal: AbortSignal): Promi
 const isGenerator = (value: object): boolean => ["Generator", "AsyncGenerator"].some((tag) => hasTag(value, tag));
 
 /**
- * Libraries mark an Observable with `Symbol.observable`, or with "@@observable" while that symbol is not defined. The
- * web's own Observable has a tag. `subscribe` alone proves nothing, because the clients of message brokers have it too.
+ * The streams of libraries have a method under `Symbol.observable`, or under "@@observable" while that symbol is not
+ * defined. It returns the object to subscribe to, which may not be the stream. The web's own Observable has a tag.
+ * `subscribe` alone proves nothing, because the clients of message brokers have it too.
  */
-function isObservable(value: object): value is Observable {
-  const marks = ["@@observable", propertyOf(Symbol, "observable") as symbol | undefined];
-  const isMarked = marks.some((mark) => mark !== undefined && mark in value) || hasTag(value, "Observable");
-  return isMarked && "subscribe" in value;
+function observableOf(value: object): Observable | null {
+  const marks = [propertyOf(Symbol, "observable") as symbol | undefined, "@@observable"];
+  const mark = marks.find((each) => each !== undefined && each in value);
+  if (mark === undefined && !hasTag(value, "Observable")) return null;
+  const method: unknown = mark && Reflect.get(value, mark);
+  const observable: unknown = (typeof method === "function" ? method.call(value) : null) ?? value;
+  if (typeof propertyOf(observable, "subscribe") === "function") return observable as Observable;
+  throw invalidOption("work", "a function that returns an Observable without subscribe", FROM_OBSERVABLE);
 }
 
 const hasTag = (value: object, tag: string): boolean =>

@@ -23,7 +23,7 @@ function observable(onSubscribe: (observer: Observer) => unknown = ignore) {
     onSubscribe(observer);
     return { unsubscribe };
   });
-  return { subscribe, unsubscribe, "@@observable": ignore };
+  return { subscribe, unsubscribe, "@@observable": () => ({ subscribe }) };
 }
 
 const perform = (result: unknown, signal = new AbortController().signal): Promise<void> =>
@@ -43,6 +43,21 @@ describe("work that returns an Observable", () => {
       expect(sim.now - startMs).toBeGreaterThan(1000);
     }),
   );
+
+  test.each([
+    ["has no subscribe itself", {}],
+    ["has a subscribe of another kind", { subscribe: ignore }],
+    ["is a function", () => {}],
+  ])("the client subscribes to what the method of a stream returns, if that %s", async (_, stream) => {
+    const inner = observable((observer) => observer.complete());
+    const interop = vi.fn(() => inner);
+    await perform(Object.assign(stream, { "@@observable": interop }));
+    expect([interop.mock.contexts, inner.subscribe.mock.calls.length]).toEqual([[stream], 1]);
+  });
+
+  test("work fails if the method of its stream returns nothing to subscribe to", async () => {
+    await expect(perform({ "@@observable": () => ({}) })).rejects.toMatchObject({ code: "INVALID_OPTION" });
+  });
 
   test(
     "a tick fails with the error of its Observable, and succeeds when that completes without a value",
