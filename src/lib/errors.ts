@@ -416,6 +416,18 @@ export const isGraftError = (error: unknown): error is GraftError =>
 export const reasonOf = (error: unknown): string =>
   orElse("an object", () => String(isError(error) ? error.message : error));
 
+/**
+ * A refusal states its reason first, as in "the disk is full, so the command was not executed: try again later". A
+ * verdict or advice follows after "so", in a further sentence, or after a colon and one of these words.
+ */
+const AFTER_THE_REASON = /(?:, so |\. |: (?:try|register|send|wait|nothing|every) ).*/s;
+
+/**
+ * Returns why the last attempt of a call has failed, for the message of UNCERTAIN. That attempt's verdict and advice are
+ * left out: an earlier attempt may have been executed, and a caller who tried again could execute the call twice.
+ */
+export const lastReasonOf = (error: unknown): string => reasonOf(error).replace(AFTER_THE_REASON, "");
+
 /** Returns the code that the system or a library gave the error, such as ENOENT, or "" if there is none. */
 export const codeOf = (error: unknown): string =>
   orElse("", () => (isError(error) && "code" in error ? String(error.code) : ""));

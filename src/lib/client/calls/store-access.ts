@@ -6,8 +6,8 @@ import {
   invalidOption,
   invalidValue,
   isGraftError,
+  lastReasonOf,
   reasonError,
-  reasonOf,
 } from "../../errors.ts";
 import { numberIfNumeric } from "../../given-value.ts";
 import { limitExceeded, type Oversized, tooLarge } from "../../limit-errors.ts";
@@ -69,7 +69,7 @@ export const hasCode = (error: unknown, code: ErrorCode): boolean => isGraftErro
  * something. Any other error would say that nothing has changed. `situation` says what has been done.
  */
 export const errorAfterChange = (situation: string, cause: unknown): GraftError =>
-  reasonError("UNCERTAIN", `${situation}: ${reasonOf(cause)}`, { cause });
+  reasonError("UNCERTAIN", `${situation}: ${lastReasonOf(cause)}`, { cause });
 
 /**
  * Repeats `call` for as long as it fails with an error that `mayPass`: by default, while the cluster cannot be reached.

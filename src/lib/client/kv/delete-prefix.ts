@@ -1,5 +1,5 @@
 /** Deletes the keys of a prefix, with one command after another (`DeletePrefix` in proto/store.proto). */
-import { GraftError, reasonOf } from "../../errors.ts";
+import { GraftError, lastReasonOf } from "../../errors.ts";
 import type { DeletePrefix } from "../../wire/store-messages.ts";
 import type { Result } from "../calls/store-access.ts";
 import type { CallOptions } from "../session/arguments.ts";
@@ -31,7 +31,7 @@ export async function deleteInSteps(
     }
     return deleted;
   } catch (cause) {
-    const reason = `at least ${deleted} keys under ${prefix} were deleted before the call failed: ${reasonOf(cause)}`;
+    const reason = `at least ${deleted} keys under ${prefix} were deleted before the call failed: ${lastReasonOf(cause)}`;
     throw new GraftError("UNCERTAIN", `the outcome is not known: ${reason}`, { reason, deleted }, { cause });
   }
 }

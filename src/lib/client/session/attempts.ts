@@ -6,7 +6,7 @@
  * whatever later attempts are refused for.
  */
 
-import { type ErrorCode, GraftError, NO_LEADER_CAUSES, reasonOf } from "../../errors.ts";
+import { type ErrorCode, GraftError, lastReasonOf, NO_LEADER_CAUSES } from "../../errors.ts";
 import { explainTimeout } from "../../platform/timeouts.ts";
 import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
 import { type ClientResponse, MISSED_REQUEST } from "../../raft/ports/client-listener.ts";
@@ -251,12 +251,16 @@ export function errorOf(
 ): GraftError {
   const { code, values } = failure;
   const named: Record<string, string> = failure.final || cluster === undefined ? {} : { cluster };
-  const reason = "cluster" in named ? `${failure.reason} (cluster ${cluster})` : failure.reason;
+  const stated = reasonFor(failure, inDoubt);
+  const reason = "cluster" in named ? `${stated} (cluster ${cluster})` : stated;
   const scope = (code === "UNKNOWN_NAMESPACE" || code === "NO_LEADER") && namespace !== undefined ? { namespace } : {};
   const message = code === "NO_LEADER" ? `${reason}. ${noLeaderCauses(namespace)}` : reason;
   const last = failure.error ?? new GraftError(code, message, { reason, ...named, ...values, ...scope });
   return inDoubt ? uncertain(reason, named, { cause: last }) : last;
 }
+
+/** Logs show the causes of an error too, so the cause of UNCERTAIN has no verdict either. */
+const reasonFor = ({ reason }: Failure, inDoubt: boolean): string => (inDoubt ? lastReasonOf(reason) : reason);
 
 /** In a namespace, a leader that does not subscribe to the namespace's subjects looks like no leader. */
 const noLeaderCauses = (namespace: string | undefined): string =>
@@ -267,10 +271,10 @@ const noLeaderCauses = (namespace: string | undefined): string =>
 /** Returns what a call rejects with when `signal` aborts. `failure` is that of its last attempt. */
 export function abortError(deps: AttemptDeps, signal: AbortSignal, failure: Failure, inDoubt: boolean): unknown {
   const { reason: cause } = signal;
-  const state = failure === NOT_SENT ? "it has not answered" : failure.reason;
+  const state = failure === NOT_SENT ? "it has not answered" : reasonFor(failure, inDoubt);
   explainTimeout(cause, signal, `the cluster ${deps.transport.cluster}`, state);
   if (!inDoubt) return cause;
-  const reason = `the call was aborted after it was sent: ${reasonOf(cause)}`;
+  const reason = `the call was aborted after it was sent: ${lastReasonOf(cause)}`;
   return new GraftError("UNCERTAIN", `the outcome is not known: ${reason}`, { reason }, { cause });
 }
 

@@ -11,7 +11,14 @@
  * another leader listening, NATS no longer says that the right one is absent.
  */
 
-import { clientClosed, type ErrorCode, GraftError, invalidOption, NO_LEADER_CAUSES } from "../../errors.ts";
+import {
+  clientClosed,
+  type ErrorCode,
+  GraftError,
+  invalidOption,
+  lastReasonOf,
+  NO_LEADER_CAUSES,
+} from "../../errors.ts";
 import { natsRefused } from "../../nats/errors.ts";
 import type { LinkFrame, NatsLink } from "../../nats/link.ts";
 import { awaitRefusals, trySubject } from "../../nats/refusals.ts";
@@ -337,7 +344,7 @@ class Call {
 
   /** Ends the call for a reason that says nothing about the attempts that have been sent. */
   abandon(cause: GraftError): void {
-    this.#answer.reject(this.mayBeDone ? uncertain(cause.message, { cause }) : cause);
+    this.#answer.reject(this.mayBeDone ? uncertain(lastReasonOf(cause), { cause }) : cause);
   }
 
   retry(): void {

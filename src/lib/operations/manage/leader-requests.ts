@@ -9,7 +9,7 @@
  */
 
 import { type AttemptResult, retryUntilAnswered } from "../../client/session/operator-retries.ts";
-import { clientClosed, GraftError, isGraftError, NO_LEADER_CAUSES } from "../../errors.ts";
+import { clientClosed, GraftError, isGraftError, lastReasonOf, NO_LEADER_CAUSES } from "../../errors.ts";
 import type { LinkFrame } from "../../nats/link.ts";
 import { subjectChecker } from "../../nats/refusals.ts";
 import { operatorRequest } from "../../nats/subjects.ts";
@@ -224,7 +224,7 @@ const noLeader = (cluster: string, reason: string): GraftError =>
   });
 
 function uncertain(cause: GraftError): GraftError {
-  const reason = cause.message;
+  const reason = lastReasonOf(cause);
   return new GraftError(
     "UNCERTAIN",
     `the change may have been made, or may still be: ${reason}`,

@@ -14,7 +14,7 @@ import {
   checkedWhole,
   checkFunction,
 } from "../../client/values/arguments.ts";
-import { type GraftError, invalidOption, isRecord, reasonError, reasonOf } from "../../errors.ts";
+import { type GraftError, invalidOption, isRecord, lastReasonOf, reasonError } from "../../errors.ts";
 import { SharedCall } from "../../platform/shared-call.ts";
 import { abortable } from "../../platform/signals.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
@@ -280,7 +280,7 @@ function nullIfUnknown(error: unknown): null {
 const failAs =
   (situation: string) =>
   (cause: unknown): never => {
-    throw reasonError("UNCERTAIN", `${situation}: ${reasonOf(cause)}`, { cause });
+    throw reasonError("UNCERTAIN", `${situation}: ${lastReasonOf(cause)}`, { cause });
   };
 
 const notUnderstood = (): GraftError => reasonError("INVALID_REQUEST", "the leader's answer was not understood");

@@ -182,6 +182,35 @@ test.each<[string, RequestOutcome, string]>([
   expect(sent).toHaveLength(1);
 });
 
+test.each<[ClientErrorCode, string, string]>([
+  ["OVERLOADED", "the leader's disk is full", ", so the command was not executed: try again later"],
+  ["OVERLOADED", "the log is full", ", so the command was not executed: fix the state machine"],
+  ["OVERLOADED", "leadership is being transferred", ": try again"],
+  ["SESSION_EXPIRED", "the session does not exist or has expired", ": register again"],
+  ["INVALID_REQUEST", "the input is wrong: not a number", ". The leader has not logged it"],
+])("after an unanswered attempt, UNCERTAIN gives only the reason of the refusal %s: %s", async (code, reason, rest) => {
+  const { client, sent, pass } = rig(() => (sent.length === 1 ? null : refusal(code, reason + rest)));
+  const failed = client.execute(PUT).catch((error: unknown) => error);
+  await pass(6000);
+  expect(await failed).toMatchObject({
+    code: "UNCERTAIN",
+    message: `the outcome is not known: ${reason}`,
+    values: { reason },
+    cause: { message: reason },
+  });
+});
+
+test("when a timeout aborts a command that is in doubt, neither error has the verdict of the last attempt", async () => {
+  const full = refusal("OVERLOADED", "the disk is full, so the command was not executed: try again later");
+  const { client, sent, pass } = rig(() => (sent.length === 1 ? null : full));
+  const stop = new AbortController();
+  const failed = client.execute(PUT, { signal: stop.signal }).catch((error: unknown) => error);
+  await pass(3000);
+  stop.abort(new DOMException("timed out", "TimeoutError"));
+  const message = expect.stringMatching(/: the disk is full$/);
+  expect(await failed).toMatchObject({ code: "UNCERTAIN", message, cause: { message } });
+});
+
 test("aborted commands still count towards the client's limit on bytes in flight", async () => {
   const { client, sent, pass } = rig(() => null);
   for (let count = 0; count < 5; count++) {
