@@ -108,14 +108,109 @@ test(
   }, "cluster of 1"),
 );
 
-test(
-  "a put whose lock is released during its check fails, and writes nothing",
+type UnderClaim = (client: Graft, work: (fenced: Kv) => void) => Promise<unknown>;
+
+const CLAIMS: [string, UnderClaim][] = [
+  ["locks.request", ({ locks }, work) => locks.request("c", ({ kv }) => work(kv))],
+  [
+    "locks.acquire",
+    async ({ locks }, work) => {
+      const lock = await locks.acquire("c");
+      work(lock.kv);
+      await lock.release();
+      expect([lock.signal.aborted, lock.lost.aborted]).toEqual([true, true]);
+    },
+  ],
+  [
+    "work that throws",
+    ({ locks }, work) => locks.request("c", ({ kv }) => Promise.reject(work(kv))).catch(() => undefined),
+  ],
+  ["once", (client, work) => client.once("c", ({ kv }) => work(kv))],
+  [
+    "an election",
+    (client, work) => {
+      const stop = new AbortController();
+      return client.election("c").run(({ kv }) => stop.abort(work(kv)), { signal: stop.signal });
+    },
+  ],
+];
+
+test.each(CLAIMS)("the end of %s waits for the writes that the client was given meanwhile", (_, underClaim) =>
   simulated(async (sim) => {
     const client = sim.client();
-    const { put } = await client.locks.request("lock", ({ kv }) => ({ put: kv.json("", slow(sim)).put("k", 1000) }));
-    await expect(put).rejects.toMatchObject({ code: "LOCK_LOST" });
-    expect(await client.kv.count()).toBe(0);
+    await underClaim(client, (fenced) => {
+      void client.kv.json("", slow(sim)).put("plain", 1000);
+      void client.kv.increment("plain");
+      void fenced.json("", slow(sim)).put("fenced", 2000);
+    });
+    const { items } = await sim.client().kv.list();
+    expect(items.map((item) => item.string())).toEqual(["2000", "1001"]);
+  }, "cluster of 1")(),
+);
+
+test(
+  "a release does not wait for a write that the client is given after it, and locks.query waits for the release",
+  simulated(async (sim) => {
+    const client = sim.client();
+    const typed = client.kv.json("", slow(sim));
+    const lock = await client.locks.acquire("lock");
+    const startMs = sim.now;
+    void typed.put("before", 1000);
+    void lock.release();
+    void typed.put("after", 20_000);
+    expect(await client.locks.query()).toEqual([]);
+    expect(sim.now - startMs).toBeLessThan(1500);
   }, "cluster of 1"),
+);
+
+test(
+  "a write whose check outlasts the wait of a release fails, and is not made when the check ends",
+  simulated(async (sim) => {
+    const client = sim.client();
+    const lock = await client.locks.acquire("lock");
+    const startMs = sim.now;
+    const put = client.kv
+      .json("", slow(sim))
+      .put("k", 40_000)
+      .catch((error) => error.code);
+    await lock.release();
+    expect([await put, Math.round((sim.now - startMs) / 1000)]).toEqual(["TIMED_OUT", 30]);
+    await sim.sleep(20_000);
+    expect([await client.kv.count(), await client.locks.query()]).toEqual([0, []]);
+  }, "cluster of 1"),
+);
+
+test(
+  "a lock that is lost while its release waits for a check ends the wait, and request rejects",
+  simulated(async (sim) => {
+    const client = sim.client();
+    const startMs = sim.now;
+    const request = client.locks.request("lock", ({ kv }) => {
+      kv.json("", slow(sim))
+        .put("k", 20_000)
+        .catch(() => undefined);
+      sim.isolate(client.name);
+    });
+    await expect(request).rejects.toMatchObject({ code: "LOCK_LOST" });
+    expect(sim.now - startMs).toBeLessThan(2 * TTL_MS);
+  }, "cluster of 1"),
+);
+
+test.each([
+  [1000, expect.any(Number), 1000],
+  [60_000, "CLIENT_CLOSED", 3000],
+])("close waits at most drainMs for a check of %i ms that holds up a release", (checkMs, outcome, closeMs) =>
+  simulated(async (sim) => {
+    const client = sim.client();
+    const lock = await client.locks.acquire("lock");
+    const startMs = sim.now;
+    const put = lock.kv
+      .json("", slow(sim))
+      .put("k", checkMs)
+      .catch((error) => error.code);
+    await Promise.all([lock.release(), client.close({ drainMs: 3000 })]);
+    expect([await put, Math.floor((sim.now - startMs) / 500) * 500]).toEqual([outcome, closeMs]);
+  }, "cluster of 1")(),
 );
 
 const passing = (check: () => Promise<unknown>): InputSchema<number> => ({
