@@ -1,6 +1,6 @@
 /** The client of the built-in key-value store. It validates arguments and encodes them for a `CommandClient`. */
 
-import { GraftError, invalidOption, isRecord } from "../../errors.ts";
+import { invalidOption, isRecord } from "../../errors.ts";
 import { checkedStoreOptions } from "../../platform/unknown-options.ts";
 import type { Consistency } from "../../raft/ports/client-listener.ts";
 import { textOf } from "../../store/keys/bytes.ts";
@@ -12,8 +12,9 @@ import {
   type KvResult,
   PAGE_KEYS_MAX,
 } from "../../store/keys/format.ts";
+import { decodeStoreResult, encodeStoreQuery } from "../../wire/store-messages.ts";
 import { checkedKey, checkedText, type Value } from "../values/kv-arguments.ts";
-import { entryOf, type StoredEntry } from "../values/kv-entry.ts";
+import { entryOf, type KvEntry, type StoredEntry } from "../values/kv-entry.ts";
 import { type CallOptions, checkedQueryOptions, type QueryOptions, signalIn } from "./arguments.ts";
 import {
   type CasOutcome,
@@ -29,7 +30,8 @@ import {
   unexpected,
   writtenRevision,
 } from "./kv-commands.ts";
-import type { CommandClient } from "./session-client.ts";
+import type { CommandClient, Outcome, ProposalClient } from "./session-client.ts";
+import { wholeList } from "./whole-list.ts";
 
 export type { CasOutcome, DeleteOptions };
 
@@ -58,10 +60,7 @@ export interface Page<Item> {
 
 /** A page or a whole list, with the revision at which it was read. */
 export interface ListPage<Item> extends Page<Item> {
-  /**
-   * A page shows every change up to this revision, and no later one. A whole list has the revision of its first page,
-   * and its later items may be newer.
-   */
+  /** The items show every change up to this revision, and no later one. */
   readonly revision: number;
 }
 
@@ -138,9 +137,9 @@ export class KvClient {
   }
 
   /**
-   * Returns entries, ordered by the bytes of their keys. A string as the first argument is the prefix. If the options
-   * have `limit` or `after`, even as undefined, it returns one page. Otherwise it reads all pages, up to 64 MiB. Each
-   * page is a separate read with its own timeout, so the store may change between two pages.
+   * Returns entries, ordered by the bytes of their keys. A string as the first argument is the prefix. With `limit` or
+   * `after` it returns one page. Otherwise it returns all entries as they were at one moment, up to 64 MiB with 200
+   * bytes more for each. That may take several reads, each with its own timeout.
    * @throws GraftError INVALID_OPTION, TOO_LARGE, and the errors of `CommandClient.query`
    * @example
    * const { items, next } = await kv.list("config/", { limit: 100 });
@@ -150,7 +149,8 @@ export class KvClient {
     prefixOrOptions?: string | ListOptions,
     options?: Omit<ListOptions, "prefix">,
   ): Promise<ListPage<StoredEntry>> {
-    return this.#list(listOptions(prefixOrOptions, options), true);
+    const page = await this.#list(listOptions(prefixOrOptions, options), true);
+    return { ...page, items: page.items.map(({ key, revision, value }) => entryOf(key, revision, value)) };
   }
 
   /** Works like `list`, but leaves out the values. */
@@ -162,23 +162,22 @@ export class KvClient {
     return { ...page, items: page.items.map(({ key, revision }) => ({ key, revision })) };
   }
 
-  /** A loop over pages may begin with `after: undefined`, so the name of an option decides, and not its value. */
-  async #list(options: ListOptions, withValues: boolean): Promise<ListPage<StoredEntry>> {
+  async #list(options: ListOptions, withValues: boolean): Promise<ListPage<KvEntry>> {
+    if (options.limit !== undefined || options.after !== undefined) return await this.#page(options, withValues);
     const { prefix = "", consistency = "linearizable", signal } = options;
-    const isPaged = "limit" in options || "after" in options;
-    const first = await this.#page(options, withValues);
-    if (isPaged) return first;
-    const items: StoredEntry[] = [];
-    let bytes = 0;
-    for (let page = first; ; page = await this.#page({ prefix, consistency, signal, after: page.next }, withValues)) {
-      for (const { key, value } of page.items) bytes += Buffer.byteLength(key) + value.length;
-      if (bytes > LIST_BYTES_MAX) throw listTooLarge(prefix, bytes);
-      items.push(...page.items);
-      if (page.next === null) return { items, next: null, revision: first.revision };
-    }
+    return await wholeList({
+      prefix,
+      withValues,
+      page: (after) => this.#page({ prefix, consistency, signal, after }, withValues),
+      watch: async (query) => {
+        const { result, index } = await this.#queryStore(encodeStoreQuery({ watch: { ...query, prefix } }), signal);
+        const page = decodeStoreResult(result)?.watch;
+        return page ? Object.assign(page, { revision: index }) : null;
+      },
+    });
   }
 
-  async #page(options: ListOptions, withValues: boolean): Promise<ListPage<StoredEntry>> {
+  async #page(options: ListOptions, withValues: boolean): Promise<ListPage<KvEntry>> {
     const { prefix = "", after, limit = PAGE_KEYS_MAX, consistency = "linearizable", signal } = options;
     if (!Number.isInteger(limit) || limit < 1 || limit > PAGE_KEYS_MAX)
       throw invalidOption("limit", limit, `1 to ${PAGE_KEYS_MAX}`);
@@ -186,8 +185,14 @@ export class KvClient {
     const query = { type: "list", ...range, limit, withValues } as const;
     const { result, revision } = await this.#query(query, checkedQueryOptions("list", { consistency, signal }));
     if (result.type !== "page") return unexpected(result, "INVALID_REQUEST");
-    const items = result.items.map((item) => entryOf(textOf(item.key), item.revision, item.value));
+    const items = result.items.map((item) => ({ ...item, key: textOf(item.key) }));
     return { items, next: result.more ? (items.at(-1)?.key ?? null) : null, revision };
+  }
+
+  /** The `query` of the client that `connectClient` returns reaches the keys, but not the rest of the store. */
+  #queryStore(query: Uint8Array, signal: AbortSignal | undefined): Promise<Outcome> {
+    const client: CommandClient & Partial<ProposalClient> = this.#client;
+    return client.queryStore?.(query, { signal }) ?? client.query(query, "linearizable", { signal });
   }
 
   async #write(command: KvCommand, signal?: AbortSignal): Promise<KvResult> {
@@ -201,16 +206,6 @@ export class KvClient {
   }
 }
 
-/** The most bytes of keys and values in a whole list. */
-const LIST_BYTES_MAX = 64 * 1024 * 1024;
-
-function listTooLarge(prefix: string, bytes: number): GraftError {
-  const message =
-    `the list of the prefix ${JSON.stringify(prefix)} has more than ${LIST_BYTES_MAX} bytes; ` +
-    "to read it in pages, pass after: null, and then the next of each page";
-  return new GraftError("TOO_LARGE", message, { what: "list", prefix, bytes, allowedBytes: LIST_BYTES_MAX });
-}
-
 const LIST_OPTIONS = ["prefix", "after", "limit", "consistency", "signal"] as const;
 
 /** Anything but a prefix or an options object is refused, because reading it as "no options" would list every key. */
@@ -220,8 +215,9 @@ function listOptions(first: string | ListOptions = {}, second: ListOptions = {})
     throw invalidOption("options", options, "a prefix, or an object with prefix, after, limit and consistency");
   checkedStoreOptions("list", options, LIST_OPTIONS);
   if (typeof first !== "string") {
-    const more = checkedStoreOptions("list", second, LIST_OPTIONS);
-    return Object.keys(more).length === 0 ? options : { ...options, ...more };
+    const more = Object.entries(checkedStoreOptions("list", second, LIST_OPTIONS));
+    const given = more.filter(([, value]) => value !== undefined);
+    return given.length === 0 ? options : { ...options, ...Object.fromEntries(given) };
   }
   if (options.prefix !== undefined)
     throw invalidOption("prefix", options.prefix, "one prefix, as an argument or as an option");

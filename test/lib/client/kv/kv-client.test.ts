@@ -389,7 +389,7 @@ test("a raw command or query that is too large is refused with its size and the 
 test("a whole list ends at 64 MiB, whereas its keys alone and the library's own loop can be read", async () => {
   const client = new Cluster().client();
   const value = new Uint8Array(VALUE_BYTES_MAX);
-  const fitting = Math.floor((64 * 1024 * 1024) / (VALUE_BYTES_MAX + "p/100".length));
+  const fitting = Math.floor((64 * 1024 * 1024) / (VALUE_BYTES_MAX + "p/100".length + 200));
   for (let n = 0; n < fitting; n += 1) await client.put(`p/${100 + n}`, value);
   expect((await client.list("p/")).items.length).toBe(fitting);
   await client.put("p/999", value);

@@ -1,9 +1,11 @@
-/** A list reads all pages, unless its options have `limit` or `after`. */
+/** A list without `limit` and `after` shows all keys of its prefix, at one moment. */
 import { expect, test } from "vitest";
 import { z } from "zod";
+import { CLUSTER_NAME } from "../../../../src/lab/simulator/scenario/environment.ts";
 import type { Kv } from "../../../../src/lib/client/kv/kv.ts";
-import type { ListOptions, ListPage } from "../../../../src/lib/client/session/kv-client.ts";
-import { simulated } from "../simulated.ts";
+import { commandsOver } from "../../../../src/lib/client/session/connect.ts";
+import { KvClient, type ListOptions, type ListPage } from "../../../../src/lib/client/session/kv-client.ts";
+import { type Simulation, simulated } from "../simulated.ts";
 
 const KEYS = Array.from({ length: 2500 }, (_, n) => `p/${1000 + n}`);
 
@@ -12,31 +14,105 @@ async function fill(kv: Kv): Promise<void> {
     await kv.transact({ write: KEYS.slice(first, first + 100).map((put) => ({ put, value: "1" })) });
 }
 
-test.each<[string, (kv: Kv, options?: ListOptions) => Promise<ListPage<{ key: string }>>]>([
+type List = (kv: Kv, options?: ListOptions) => Promise<ListPage<{ key: string; revision: number }>>;
+
+const LISTS: [string, List][] = [
   ["list", (kv, options) => kv.list("p/", options)],
   ["listKeys", (kv, options) => kv.listKeys({ prefix: "p/", ...options })],
   ["json().list", (kv, options) => kv.json("", z.number()).list({ prefix: "p/", ...options })],
-])("%s returns all keys of its prefix, and one page if its options have limit or after", (_, list) =>
+];
+
+test.each(LISTS)("%s returns all keys of its prefix, and one page if it is given a limit or after", (_, list) =>
   simulated(async (sim) => {
     const { kv } = sim.client();
     await fill(kv);
     const revision = await kv.put("q", "1");
-    const all = await list(kv);
-    expect([all.items.map(({ key }) => key), all.next, all.revision]).toEqual([KEYS, null, revision]);
-    for (const options of [{ after: null }, { after: undefined }, { limit: 1000 }, { limit: undefined }]) {
-      const page = await list(kv, options as ListOptions);
+    for (const options of [undefined, { after: undefined }, { limit: undefined }]) {
+      const all = await list(kv, options);
+      expect([all.items.map(({ key }) => key), all.next, all.revision]).toEqual([KEYS, null, revision]);
+    }
+    for (const options of [{ after: null }, { limit: 1000 }, { after: null, limit: undefined }]) {
+      const page = await list(kv, options);
       expect([page.items.length, page.next]).toEqual([1000, KEYS[999]]);
     }
   }, "cluster of 1")(),
 );
 
 test(
-  "a whole list has the revision of its first page, and its later items may be newer",
+  "an undefined option in the second argument does not hide that of the first",
   simulated(async (sim) => {
     const { kv } = sim.client();
     await fill(kv);
-    const [{ items, revision }, written] = await Promise.all([kv.list("p/"), kv.put("p/last", "1")]);
-    expect(revision).toBeLessThan(written);
-    expect(items.at(-1)).toMatchObject({ key: "p/last", revision: written });
+    expect((await kv.list({ limit: 2 }, { limit: undefined })).items).toHaveLength(2);
+  }, "cluster of 1"),
+);
+
+/** Moves keys from the end of the prefix to its start, and compares a list with the keys at the list's revision. */
+async function expectOneMoment(sim: Simulation, list: () => ReturnType<List>): Promise<void> {
+  const { kv } = sim.client();
+  const moves: { from: string; to: string; revision: number }[] = [];
+  let isListing = true;
+  const moving = (async () => {
+    for (const from of KEYS.toReversed()) {
+      if (!isListing) return;
+      const to = from.replace("/", "/0");
+      moves.push({ from, to, ...(await kv.transact({ write: [{ delete: from }, { put: to, value: "1" }] })) });
+    }
+  })();
+  await sim.until(() => moves.length > 0);
+  const movesBefore = moves.length;
+  const { items, revision } = await list();
+  isListing = false;
+  await moving;
+  const done = new Map(moves.filter((move) => move.revision <= revision).map(({ from, to }) => [from, to]));
+  expect(done.size).toBeGreaterThan(movesBefore);
+  expect(items.map(({ key }) => key)).toEqual(KEYS.map((key) => done.get(key) ?? key).sort());
+}
+
+test.each(LISTS)("%s shows the keys at its revision while transactions move them", (_, list) =>
+  simulated(async (sim) => {
+    const { kv } = sim.client();
+    await fill(kv);
+    await expectOneMoment(sim, () => list(kv));
+  }, "cluster of 1")(),
+);
+
+test.each<[string, (sim: Simulation) => Promise<() => ReturnType<List>>]>([
+  ["that may be stale", async (sim) => () => sim.client().kv.list("p/", { consistency: "stale" })],
+  [
+    "at the limit watchers",
+    async (sim) => {
+      const client = sim.client();
+      await client.limits.set({ watchers: 1 });
+      const observer = client.election("other").observe();
+      await observer.next();
+      observer.next().catch(() => undefined);
+      await sim.sleep(100);
+      return () => client.kv.list("p/");
+    },
+  ],
+  [
+    "through a KvClient around the client of connectClient",
+    async (sim) => {
+      const { link, host } = sim.client();
+      const { client } = commandsOver({ cluster: CLUSTER_NAME, link, clock: host.clock, random: () => 0.5 });
+      return () => new KvClient(client).list("p/");
+    },
+  ],
+])("a list %s shows one moment too", (_, prepare) =>
+  simulated(async (sim) => {
+    await fill(sim.client().kv);
+    await expectOneMoment(sim, await prepare(sim));
+  }, "cluster of 1")(),
+);
+
+test(
+  "a list of a store that does not change writes nothing to the log",
+  simulated(async (sim) => {
+    const { kv } = sim.client();
+    await fill(kv);
+    const { committed } = sim;
+    expect((await kv.list("p/")).items).toHaveLength(KEYS.length);
+    expect(sim.committed).toBe(committed);
   }, "cluster of 1"),
 );

@@ -44,6 +44,8 @@ export interface WatchersDeps {
 
 /** The time that a query may wait for the history to begin, besides its own. */
 const HISTORY_WAIT_MS = 1000;
+/** The most queries that wait for that. They may be those of lists, so the limit `watchers` does not count them. */
+const EARLY_MAX = 4096;
 
 /**
  * One poll matches about this many bytes of changed keys with the held watchers. One turn of
@@ -84,7 +86,7 @@ export class Watchers {
   }
 
   get size(): number {
-    return this.#heldWatches + this.#early.length;
+    return this.#heldWatches;
   }
 
   get needsHistory(): boolean {
@@ -114,10 +116,8 @@ export class Watchers {
     const prefix = checkedNameBytes("prefix", query.prefix, exact ? 1 : 0);
     const listed = query.listing ? checkedNameBytes("listed", query.listed, 0) : null;
     const reset = (begun: History): WatchResult => (exact ? onlyPage : firstPage)(keys, begun, prefix);
-    if (history === null) {
-      this.#checkRoom(1);
-      return void this.#early.push({ reset, reply });
-    }
+    if (history === null)
+      return this.#early.length < EARLY_MAX ? void this.#early.push({ reset, reply }) : reply.retry();
     if (after === null || !history.accepts(after) || (exact && listed !== null))
       return reply.send({ watch: reset(history) });
     const { position } = after;
