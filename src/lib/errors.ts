@@ -423,8 +423,8 @@ export const reasonOf = (error: unknown): string =>
 const AFTER_THE_REASON = /(?:, so |\. |: (?:try|register|send|wait|nothing|every) ).*/s;
 
 /**
- * Returns why the last attempt of a call has failed, for the message of UNCERTAIN. That attempt's verdict and advice are
- * left out: an earlier attempt may have been executed, and a caller who tried again could execute the call twice.
+ * Returns why the last attempt of a call has failed, for the message of UNCERTAIN. That attempt's verdict and advice
+ * are left out: an earlier attempt may have been executed, and a caller who tried again could execute the call twice.
  */
 export const lastReasonOf = (error: unknown): string => reasonOf(error).replace(AFTER_THE_REASON, "");
 

@@ -12,10 +12,11 @@ export interface Part {
   /** The names that lead to the part. All items of a list share one path. */
   readonly path: string;
   readonly name: string;
+  readonly depth: number;
   readonly value: unknown;
 }
 
-export type Hidden =
+type Hidden =
   /** An object at `objectPath` has a field at `path` that the output lacks. */
   | { readonly type: "name"; readonly objectPath: string; readonly path: string }
   /** The output has `substitute` in the place of `stored`. */
@@ -32,34 +33,36 @@ const isContainer = (value: unknown): value is object => typeof value === "objec
 
 export const isRecordLike = (value: unknown): value is object => isContainer(value) && !Array.isArray(value);
 
-export const recordOf = (value: unknown): Readonly<Record<string, unknown>> =>
+export const fieldsByName = (value: unknown): Readonly<Record<string, unknown>> =>
   value instanceof Map ? Object.fromEntries(value) : isContainer(value) ? Object(value) : {};
 
 const itemsOf = (value: unknown): readonly unknown[] | null =>
   Array.isArray(value) ? value : value instanceof Map || value instanceof Set ? [...value.values()] : null;
 
-const partIn = (parentPath: string, name: string, value: unknown): Part => ({
-  path: `${parentPath}\0${name}`,
+const partIn = (parent: Part | null, name: string, value: unknown): Part => ({
+  path: `${parent?.path ?? ""}\0${name}`,
   name,
+  depth: (parent?.depth ?? 0) + 1,
   value,
 });
 
 /** Lists a field and all that is in it. The output of a schema may have cycles, so each object is entered once. */
-export function partsOf(name: string, value: unknown): Part[] {
-  const parts = [partIn("", name, value)];
+export function partsOfField(name: string, value: unknown): Part[] {
+  const parts = [partIn(null, name, value)];
   const entered = new Set<object>();
-  for (const { path, value: holder } of parts) {
-    if (!isContainer(holder) || entered.has(holder)) continue;
+  for (const parent of parts) {
+    const { value: holder, depth } = parent;
+    if (!isContainer(holder) || entered.has(holder) || depth > DEPTH_MAX) continue;
     entered.add(holder);
     const items = itemsOf(holder);
-    if (items !== null) for (const item of items) parts.push(partIn(path, ITEM, item));
-    else for (const [inner, field] of Object.entries(holder)) parts.push(partIn(path, inner, field));
+    if (items !== null) for (const item of items) parts.push(partIn(parent, ITEM, item));
+    else for (const [inner, field] of Object.entries(holder)) parts.push(partIn(parent, inner, field));
   }
   return parts;
 }
 
 /** Compares a stored field with what the schema shows of it. Lists are compared by position. */
-export class Comparison {
+export class FieldComparison {
   readonly name: string;
   readonly #stored: unknown;
   readonly #differences: Hidden[] = [];
@@ -67,7 +70,7 @@ export class Comparison {
   constructor(name: string, stored: unknown, shown: unknown) {
     this.name = name;
     this.#stored = stored;
-    this.#compare(partIn("", name, stored), shown, 0);
+    this.#compare(partIn(null, name, stored), shown);
   }
 
   /** Whether the schema shows all of the field as it is stored. It may have added to it. */
@@ -79,7 +82,7 @@ export class Comparison {
   hidden(shownParts: readonly Part[]): Hidden[] {
     if (this.isExact) return [];
     const shown = new Tally(shownParts, contentOf);
-    const stored = new Tally(partsOf(this.name, this.#stored), contentOf);
+    const stored = new Tally(partsOfField(this.name, this.#stored), contentOf);
     return this.#differences.filter((difference) => {
       if (difference.type === "name" || isContainer(difference.stored.value)) return true;
       const content = contentOf(difference.stored);
@@ -89,8 +92,8 @@ export class Comparison {
     });
   }
 
-  #compare(stored: Part, shown: unknown, depth: number): void {
-    const { value } = stored;
+  #compare(stored: Part, shown: unknown): void {
+    const { value, depth } = stored;
     if (value === shown) return;
     if (isContainer(value) && (shown === null || shown === undefined || depth > DEPTH_MAX)) {
       this.#differences.push({ type: "item", stored });
@@ -98,32 +101,32 @@ export class Comparison {
     }
     const isSameKind = Array.isArray(value) ? itemsOf(shown) !== null : isContainer(value) && isRecordLike(shown);
     if (!isSameKind) this.#differences.push({ type: "value", stored, substitute: { ...stored, value: shown } });
-    if (Array.isArray(value)) this.#compareItems(stored.path, value, itemsOf(shown), depth + 1);
-    else if (isContainer(value)) this.#compareFields(stored.path, value, recordOf(shown), depth + 1);
+    if (Array.isArray(value)) this.#compareItems(stored, value, itemsOf(shown));
+    else if (isContainer(value)) this.#compareFields(stored, value, fieldsByName(shown));
   }
 
-  #compareItems(path: string, items: readonly unknown[], shown: readonly unknown[] | null, depth: number): void {
+  #compareItems(list: Part, items: readonly unknown[], shown: readonly unknown[] | null): void {
     for (const [at, item] of items.entries()) {
-      const stored = partIn(path, ITEM, item);
-      if (shown === null) this.#compare(stored, ABSENT, depth);
+      const stored = partIn(list, ITEM, item);
+      if (shown === null) this.#compare(stored, ABSENT);
       else if (shown.length < items.length) this.#differences.push({ type: "item", stored });
-      else this.#compare(stored, shown[at], depth);
+      else this.#compare(stored, shown[at]);
     }
   }
 
-  #compareFields(objectPath: string, fields: object, shown: Readonly<Record<string, unknown>>, depth: number): void {
+  #compareFields(object: Part, fields: object, shown: Readonly<Record<string, unknown>>): void {
     for (const [name, value] of Object.entries(fields)) {
-      const stored = partIn(objectPath, name, value);
+      const stored = partIn(object, name, value);
       const output = Object.hasOwn(shown, name) ? shown[name] : ABSENT;
       const isStripped = output === ABSENT || (output === undefined && value !== null);
-      if (isStripped) this.#differences.push({ type: "name", objectPath, path: stored.path });
-      this.#compare(stored, output, depth);
+      if (isStripped) this.#differences.push({ type: "name", objectPath: object.path, path: stored.path });
+      this.#compare(stored, output);
     }
   }
 }
 
 /** The fields that an update's function has changed. */
-export class Written {
+export class WrittenParts {
   readonly #paths: Tally;
   readonly #values: Tally;
 

@@ -14,7 +14,9 @@ const LONG_NUMBER_CHARACTERS = 16;
 
 const isNumber = (token: string): boolean => /^[-\d]/.test(token);
 
-/** True if `JSON.stringify` would write some number of `text` in another way. A string that looks like one counts too. */
+/**
+ * True if `JSON.stringify` would write some number of `text` in another way. A string that looks like one counts too.
+ */
 export const mayRespellNumber = (text: string): boolean =>
   /(?:^|[:,[])\s*(?:-0(?![.\d])|-?(?:[\d.]{16}|[\d.]+[eE]|\d+\.\d*0(?!\d)|0\.0{6}))/.test(text);
 

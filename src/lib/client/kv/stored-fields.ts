@@ -1,6 +1,6 @@
 /**
- * Lets `JsonKv.update` write only the top-level fields that its function changes, as SQL does with columns. Otherwise an
- * old version of a program would damage what a newer version, or a program in another language, has stored.
+ * Lets `JsonKv.update` write only the top-level fields that its function changes, as SQL does with columns. Otherwise
+ * an old version of a program would damage what a newer version, or a program in another language, has stored.
  *
  * Invariants:
  * - A field that the function leaves alone keeps all that is stored in it.
@@ -13,7 +13,15 @@ import { invalidValue } from "../../errors.ts";
 import type { InputSchema } from "../../store/machine/definition.ts";
 import { isPlain } from "../../store/machine/json.ts";
 import { type CheckedJson, checkedOrNull, schemaNames } from "../values/json-value.ts";
-import { ABSENT, Comparison, isRecordLike, type Part, partsOf, recordOf, Written } from "./hidden-data.ts";
+import {
+  ABSENT,
+  FieldComparison,
+  fieldsByName,
+  isRecordLike,
+  type Part,
+  partsOfField,
+  WrittenParts,
+} from "./hidden-data.ts";
 import { fieldTextsIn, mayRespellNumber, objectText, RoundedNumbers } from "./json-text.ts";
 
 /** The fields that the schema does not show may each need a call of the schema. This limits the sum of those texts. */
@@ -24,7 +32,7 @@ const WHOLE = "value";
 
 interface Field {
   readonly text: string;
-  readonly comparison: Comparison;
+  readonly comparison: FieldComparison;
   /** What the function gets. It is recorded beforehand, because the function may change it in place. */
   readonly shown: readonly Part[];
 }
@@ -49,13 +57,13 @@ export class StoredFields {
     const shown = this.#valuesIn(output);
     const comparisons = Array.from(
       this.#valuesIn(value),
-      ([name, stored]) => new Comparison(name, stored, shown.has(name) ? shown.get(name) : ABSENT),
+      ([name, stored]) => new FieldComparison(name, stored, shown.has(name) ? shown.get(name) : ABSENT),
     );
     if (comparisons.every(({ isExact }) => isExact) && !mayRespellNumber(text)) return;
     const texts = this.#textsIn(text);
     for (const comparison of comparisons) {
       const { name } = comparison;
-      this.#fields.set(name, { text: texts.get(name) ?? "", comparison, shown: partsOf(name, shown.get(name)) });
+      this.#fields.set(name, { text: texts.get(name) ?? "", comparison, shown: partsOfField(name, shown.get(name)) });
     }
   }
 
@@ -93,7 +101,7 @@ export class StoredFields {
     const changed = new Map<string, readonly Part[]>();
     for (const name of new Set([...this.#fields.keys(), ...values.keys()])) {
       const before = this.#fields.get(name)?.shown ?? [];
-      const after = partsOf(name, values.get(name));
+      const after = partsOfField(name, values.get(name));
       if (before.length !== after.length || !before.every((part, at) => isSamePart(part, after[at])))
         changed.set(name, after);
     }
@@ -101,15 +109,16 @@ export class StoredFields {
   }
 
   #checkChanges(changed: ReadonlyMap<string, readonly Part[]>): void {
-    const written = new Written([...changed.values()].flat());
+    const written = new WrittenParts([...changed.values()].flat());
     for (const [name, field] of this.#fields)
       if (changed.has(name) && !field.comparison.hidden(field.shown).every((hidden) => written.makesUpFor(hidden)))
         this.#refuse(field);
   }
 
   /**
-   * Adds the stored fields that the schema does not show. A schema that renames `name` to `fullName` only seems to strip
-   * it: the old field would override the function's result. So a field stays only if a reader gets the same with it.
+   * Adds the stored fields that the schema does not show. A schema that renames `name` to `fullName` only seems to
+   * strip it: the old field would override the function's result. So a field stays only if a reader gets the same with
+   * it.
    */
   async #withUnseen(texts: Texts, unseen: Texts, checked: CheckedJson<unknown>): Promise<string> {
     const withAll = this.#join(new Map([...texts, ...unseen]));
@@ -173,7 +182,7 @@ export class StoredFields {
   }
 
   #valuesIn(value: unknown): Map<string, unknown> {
-    return new Map(this.#isObject ? Object.entries(recordOf(value)) : [[WHOLE, value]]);
+    return new Map(this.#isObject ? Object.entries(fieldsByName(value)) : [[WHOLE, value]]);
   }
 
   #textsIn(text: string): Map<string, string> {
@@ -202,7 +211,7 @@ function contentsOf(output: unknown): unknown[] {
     if (typeof value !== "object" || value === null) return value === 0 ? 0 : value;
     return isPlain(value) || Object.keys(value).length > 0 ? {} : value;
   };
-  return partsOf(WHOLE, output)
+  return partsOfField(WHOLE, output)
     .filter(({ value }) => value !== undefined)
     .map(({ path, value }) => [path, contentOf(value)]);
 }

@@ -14,7 +14,7 @@ const ENTRY_OVERHEAD_BYTES = 200;
 /** A list starts over when the leader no longer has the changes since its last page. */
 const STARTS_MAX = 10;
 
-export interface ListingPage extends Pick<Decoded<WatchResult>, "reset" | "cursor" | "changes" | "moreEntries"> {
+interface ResetPage extends Pick<Decoded<WatchResult>, "reset" | "cursor" | "changes" | "moreEntries"> {
   readonly entries: readonly KvEntry[];
 }
 
@@ -27,7 +27,7 @@ class Listing {
   readonly #entries = new Map<string, KvEntry>();
   #isOrdered = true;
 
-  add({ reset, changes, entries }: ListingPage, keep: (value: Uint8Array) => Uint8Array): void {
+  add({ reset, changes, entries }: ResetPage, keep: (value: Uint8Array) => Uint8Array): void {
     if (reset) {
       this.#entries.clear();
       this.listed = "";
@@ -79,7 +79,7 @@ interface ListingSteps<Page> {
 }
 
 /** Returns the entries as they were at the `last` page. */
-export async function readListing<Page extends ListingPage>(
+export async function readListing<Page extends ResetPage>(
   first: Page,
   { next, withValues, check }: ListingSteps<Page>,
 ): Promise<{ readonly entries: KvEntry[]; readonly last: Page }> {
@@ -93,7 +93,7 @@ export async function readListing<Page extends ListingPage>(
   }
 }
 
-type ListPage = ListingPage & { readonly revision: number };
+type ListPage = ResetPage & { readonly revision: number };
 
 export interface ListSource {
   readonly prefix: string;
@@ -106,7 +106,8 @@ export interface ListSource {
 
 /**
  * Plain pages of one revision already show one moment. Unlike the pages of a watch, they can be stale reads, and do not
- * make the cluster begin a history, which takes a log entry. So a list needs the watch only once the revision has moved.
+ * make the cluster begin a history, which takes a log entry. So a list needs the watch only once the revision has
+ * moved.
  * @throws GraftError TOO_LARGE, OVERLOADED, and what `source` throws
  */
 export async function wholeList(source: ListSource): Promise<{ items: KvEntry[]; next: null; revision: number }> {

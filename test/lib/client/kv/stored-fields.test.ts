@@ -29,7 +29,9 @@ async function updated(schema: InputSchema, stored: unknown, change: (value: Doc
   return await fields.textWith(result, await checkedInput(schema, "k", result));
 }
 
-/** A value that is given as a string is a JSON text, and is compared as one. An outcome that is a RegExp is a refusal. */
+/**
+ * A value that is given as a string is a JSON text, and is compared as one. An outcome that is a RegExp is a refusal.
+ */
 type Row = [title: string, schema: InputSchema, stored: unknown, change: (value: Doc) => Doc, outcome: unknown];
 
 /** `test.each` would shorten the titles, by which the mutants find their tests. */
