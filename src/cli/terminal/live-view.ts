@@ -22,7 +22,7 @@ import { PROGRAM } from "../args/flags.ts";
 import type { ClusterCommandEnvironment, Output } from "../environment.ts";
 import type { GuardedOutput } from "./guarded-output.ts";
 import { JobControl } from "./job-control.ts";
-import { logText } from "./log-line.ts";
+import { readableLogLine } from "./log-line.ts";
 import { inputLineOf } from "./prompt-line.ts";
 import { type InputLine, Screen, terminalSize } from "./screen.ts";
 import { ThreadOutput } from "./thread-output.ts";
@@ -134,7 +134,7 @@ export function liveView(
     },
     log(line) {
       const moment = spansText([momentSpan(environment.nowMs())], colours);
-      if (stderr.isTTY) screen.interrupt(() => stderr.write(`${moment}${logText(line)}\n`));
+      if (stderr.isTTY) screen.interrupt(() => stderr.write(`${moment}${readableLogLine(line)}\n`));
       else stderr.write(`${line}\n`);
     },
     page: (url, atMs) => print(noteLine(translate("line.page", { url }), atMs)),

@@ -27,7 +27,7 @@ const isOperatingError = ({ type, code }: Readonly<Record<string, unknown>>): bo
  * Returns a text such as `n1 warn: lost NATS (reason: "closed")`, with the stack of a bug on further lines. A line that
  * is no record of a log stays as it is.
  */
-export function logText(line: string): string {
+export function readableLogLine(line: string): string {
   const record = jsonOrUndefined(line);
   if (!isRecord(record) || typeof record.msg !== "string") return line;
   const { level, time: _time, cluster: _cluster, node, msg, err, ...values } = record;
