@@ -173,7 +173,7 @@ export interface NodeStatus {
   readonly endedAlarms?: readonly EndedAlarm[];
   /** Present if the node is short of CPU. That is no alarm. */
   readonly cpuShortage?: CpuShortage;
-  /** Present in place of `cpuShortage` if one handler is the cause. */
+  /** Present if one handler holds up the event loop. `cpuShortage` then counts only the waits for a core. */
   readonly slowHandler?: SlowHandler;
 }
 
