@@ -7,11 +7,13 @@
  * back and synced before it is used. A sync alone would not be enough: after a failed sync, the page cache marks bytes
  * as clean that the disk may not have (docs/internals/architecture.md, rule 6).
  */
+
 import { join } from "node:path";
 import { GraftError, invalidOption, isGraftError } from "../errors.ts";
 import type { LogPosition } from "../raft/core/types.ts";
 import type { Identity } from "../raft/ports/storage.ts";
 import { BatchBuffer } from "./batch-buffer.ts";
+import { COMMANDS_FILE, StoredCommands } from "./commands-file.ts";
 import type { File, FileLock, FileSystem } from "./file-system.ts";
 import { FORMATION_FILE } from "./formation-file.ts";
 import { NO_ENTRIES } from "./log-shape.ts";
@@ -117,6 +119,8 @@ async function openLocked(options: Options, lock: FileLock, opened: File[]): Pro
   const snapshots = await openSnapshots(fileSystem, folder, names, opened);
   const joined = joinLogAndSnapshot(folder, recovery.type === "found" ? recovery.log : null, snapshots);
   if (joined !== null && options.beforeRepair !== undefined) await options.beforeRepair(joined.log.state);
+  const commandsFile = new StoredCommands(fileSystem, folder);
+  if (names.includes(COMMANDS_FILE)) await commandsFile.read();
   // Up to this point the folder has only been read.
   for (const name of names.filter(isLeftOver)) await fileSystem.remove(join(folder, name));
   if (recovery.type === "empty" || joined === null) return createLog(options, lock, opened, snapshots);
@@ -126,7 +130,17 @@ async function openLocked(options: Options, lock: FileLock, opened: File[]): Pro
   const chain = log.segments.map((each) => ({ ...each, file: fileOf(each.name, segments) }));
   const spare = await keepOneSpare(options, log, segments);
   const spares = new SpareSegments(fileSystem, folder, namesInUse(log, spare), spare, segmentBytesMax);
-  const wal = new Wal({ lock, log, segments: chain, nextGeneration, restartFrom, spares, segmentBytesMax, snapshots });
+  const wal = new Wal({
+    lock,
+    log,
+    segments: chain,
+    nextGeneration,
+    restartFrom,
+    spares,
+    segmentBytesMax,
+    snapshots,
+    commandsFile,
+  });
   wal.recheckSpace();
   return wal;
 }
@@ -138,7 +152,8 @@ async function refuseSuperseded({ fileSystem, folder }: Options, { identity, for
 
 /** A verdict in a folder that was not refused is about a cluster to which the folder no longer belongs. */
 const isLeftOver = (name: string): boolean =>
-  isUnfinishedName(name) || [UNFINISHED_SNAPSHOT_NAME, VERDICT_FILE, `${VERDICT_FILE}.new`].includes(name);
+  isUnfinishedName(name) ||
+  [UNFINISHED_SNAPSHOT_NAME, VERDICT_FILE, `${VERDICT_FILE}.new`, `${COMMANDS_FILE}.new`].includes(name);
 
 /** Creates the log of a new folder. The first batch records the node's identity. */
 async function createLog(options: Options, lock: FileLock, opened: File[], snapshots: SnapshotFiles): Promise<Wal> {
@@ -152,7 +167,18 @@ async function createLog(options: Options, lock: FileLock, opened: File[], snaps
   const segments = [first];
   const log: FoundLog = { segments, state, base: LOG_START, entries: [], tornBytes: 0 };
   const spares = new SpareSegments(fileSystem, folder, [first.name, spare.name], spare, segmentBytesMax);
-  return new Wal({ lock, log, segments, nextGeneration: 2, restartFrom: null, spares, segmentBytesMax, snapshots });
+  const commandsFile = new StoredCommands(fileSystem, folder);
+  return new Wal({
+    lock,
+    log,
+    segments,
+    nextGeneration: 2,
+    restartFrom: null,
+    spares,
+    segmentBytesMax,
+    snapshots,
+    commandsFile,
+  });
 }
 
 /** Durably creates an empty log that starts after `base`. The caller closes the segment's file. */

@@ -30,6 +30,7 @@ import { queueMicrotask } from "../platform/timers.ts";
 import type { LogPosition } from "../raft/core/types.ts";
 import type { Recovered, Storage, StorageBatch } from "../raft/ports/storage.ts";
 import { BatchBuffer } from "./batch-buffer.ts";
+import type { StoredCommands } from "./commands-file.ts";
 import type { FileLock } from "./file-system.ts";
 import { FORMATION_FILE } from "./formation-file.ts";
 import { LogShape, NO_ENTRIES, oldestNeeded, spansAfterAppend } from "./log-shape.ts";
@@ -65,6 +66,7 @@ export interface OpenLog {
   readonly spares: SpareSegments;
   readonly segmentBytesMax: number;
   readonly snapshots: SnapshotFiles;
+  readonly commandsFile: StoredCommands;
 }
 
 /** The effect of an append, computed before anything is written or changed. */
@@ -82,6 +84,7 @@ interface Plan {
 
 export class Wal implements Storage {
   readonly snapshots: SnapshotFiles;
+  readonly commandsFile: StoredCommands;
   readonly #lock: FileLock;
   readonly #spares: SpareSegments;
   readonly #segmentBytesMax: number;
@@ -113,6 +116,7 @@ export class Wal implements Storage {
     this.#nextGeneration = open.nextGeneration;
     this.#restartFrom = open.restartFrom;
     this.snapshots = open.snapshots;
+    this.commandsFile = open.commandsFile;
   }
 
   /** The state found at startup, without the entries that `forget` has dropped since. */
@@ -310,6 +314,7 @@ export class Wal implements Storage {
   async #close(): Promise<void> {
     await this.#inFlight;
     await this.#spares.close();
+    await this.commandsFile.close();
     const files = [...this.#segments, ...(this.#refused === null ? [] : [this.#refused])];
     await Promise.allSettled([...files.map(({ file }) => file.close()), this.snapshots.close()]);
     await this.#lock.release();

@@ -1,25 +1,25 @@
 /**
  * Decides from the members' announcements whether the leader may run a command of a typed state machine. Each member
- * announces the names of its commands in its heartbeat acknowledgements, and nothing of that is stored.
+ * announces the names of its commands in its heartbeat acknowledgements.
  *
  * The first outcome waits until every member has announced a typed machine, because a member without one stops there.
  *
  * From then on a member applies an outcome without knowing its command. But a new command may leave a state that the
- * old handlers misread, and any member may lead next. So a command is refused while a member that answers has announced
- * a typed machine without it. A member that is down blocks nothing.
+ * old handlers misread, and any member may lead next. So a command is refused while a member has last announced
+ * a typed machine without it. That includes a member that is down, because it may return with the same handlers.
  *
  * A new leader waits only for the announcements of a majority, so that a failover takes no longer. For the others it
- * relies on the *common commands*: those that all answering members had when a leader last knew them all. Heartbeats
- * carry them, and each node keeps the last in memory. A leader that has heard none since its start uses its followers'.
+ * goes by what earlier leaders have heard (`member-commands.ts`).
  */
+
 import { quorumContactMs } from "../raft/core/leader.ts";
 import { downAfterMs } from "../raft/core/membership.ts";
-import type { FollowerStatus, Heartbeat, Message } from "../raft/core/message.ts";
 import type { Progress } from "../raft/core/progress.ts";
 import { type Leader, quorumProgress, type ServerState } from "../raft/core/state.ts";
 import { type ClientResponse, failureResponse } from "../raft/ports/client-listener.ts";
 import type { Clock } from "../raft/ports/clock.ts";
 import type { CommandNames } from "../store/machine/command-names.ts";
+import type { MemberCommands } from "./member-commands.ts";
 import type { StateComparison } from "./migration/state-comparison.ts";
 
 const NOT_READY = failureResponse(
@@ -35,6 +35,7 @@ interface GateDeps {
   readonly state: ServerState;
   readonly clock: Pick<Clock, "nowMs">;
   readonly names: CommandNames;
+  readonly members: MemberCommands;
   readonly comparison: StateComparison;
   /** What a supervisor has seen all members announce. Its cluster can then lose a member before the first outcome. */
   readonly announcedByAll?: (() => string) | undefined;
@@ -42,8 +43,6 @@ interface GateDeps {
 
 export class CommandGate {
   readonly #deps: GateDeps;
-  /** The common commands that this node has last heard or sent. */
-  #common: string | null = null;
 
   constructor(deps: GateDeps) {
     this.#deps = deps;
@@ -78,23 +77,10 @@ export class CommandGate {
     return quorumProgress(this.#deps.state, leader, 1, ({ status }) => (status === undefined ? 0 : 1)) === 1;
   }
 
-  /** Call this with each message that arrives. */
-  hear({ term, body }: Message): void {
-    if (body.type === "heartbeat" && term >= this.#deps.state.term) this.#common = body.commonCommands ?? this.#common;
-  }
-
-  heartbeatFields(): Partial<Heartbeat> {
-    const { state, names } = this.#deps;
-    if (state.role.name !== "leader") return {};
-    const answering = this.#answering(state.role);
-    if (answering.some(isUnheard)) return {};
-    this.#common = names.commonWith(answering.filter(hasMachine).map(announcementOf));
-    return { commonCommands: this.#common };
-  }
-
-  statusFields(): Partial<FollowerStatus> {
-    if (this.#common === null || this.#common === this.#deps.names.announcement) return {};
-    return { commonCommands: this.#common };
+  /** Whether the leader has learned all that it can of the members' commands, and so may pass them on. */
+  knowsAllMembers(leader: Leader): boolean {
+    if (this.#deps.members.hasRecord) return true;
+    return [...leader.progress.values()].every((progress) => !isUnheard(progress) || this.#isDown(leader, progress));
   }
 
   /** Returns the response that refuses a client's command, or null if the command may wait for its trial. */
@@ -115,9 +101,7 @@ export class CommandGate {
    */
   lateRefusal(leader: Leader, bytes: Uint8Array): ClientResponse | null {
     const { names } = this.#deps;
-    const mayDiffer = (progress: Progress): boolean =>
-      isUnheard(progress) || (hasMachine(progress) && announcementOf(progress) !== names.announcement);
-    if (!this.#answering(leader).some(mayDiffer)) return null;
+    if (this.#lacking(leader, (announcement) => announcement === names.announcement).length === 0) return null;
     const call = names.nameOf(bytes);
     return "name" in call ? this.#refusalOf(leader, call.name) : null;
   }
@@ -125,28 +109,28 @@ export class CommandGate {
   #refusalOf(leader: Leader, command: string): ClientResponse | null {
     const { state, names } = this.#deps;
     const isIn = names.matcher(command);
-    const answering = this.#answering(leader);
-    const ids = isIn(names.announcement) ? [] : [state.self.id];
-    for (const progress of answering)
-      if (hasMachine(progress) && !isIn(announcementOf(progress))) ids.push(progress.member.id);
-    if (ids.length > 0) return notAnnounced(command, ids);
+    const lacking = this.#lacking(leader, isIn);
+    const down = lacking.filter((progress) => this.#isDown(leader, progress));
+    // A member that has yet to answer may have got the command meanwhile, so it only delays the command.
+    const ids = idsOf(lacking.filter((progress) => !isUnheard(progress) || down.includes(progress)));
+    if (!isIn(names.announcement)) ids.push(state.self.id);
+    if (ids.length > 0) return notAnnounced(command, ids, idsOf(down));
     // Until a majority has answered, the command waits, and `lateRefusal` decides.
-    if (!answering.some(isUnheard) || !this.hasAnnouncements(leader)) return null;
-    // The common commands may be outdated, so they can delay a command, but never make it fail.
-    return this.#lastCommon(leader).every(isIn) ? null : NOT_READY;
+    return lacking.length > 0 && this.hasAnnouncements(leader) ? NOT_READY : null;
   }
 
-  /** The members that do not count as down. Learners are among them, because they become voters. */
-  #answering(leader: Leader): Progress[] {
+  /** The members whose last announcement does not suffice. Learners are among them, because they become voters. */
+  #lacking(leader: Leader, suffices: (announcement: string) => boolean): Progress[] {
+    return [...leader.progress.values()].filter((progress) => {
+      const announcement = this.#deps.members.announcementOf(leader, progress);
+      return announcement !== "" && !suffices(announcement);
+    });
+  }
+
+  #isDown(leader: Leader, { answeredMs }: Progress): boolean {
     const { state, clock } = this.#deps;
     // Silence is measured against the answers of the majority. After a long handler, all members would seem to be down.
-    const sinceMs = quorumContactMs(state, leader, clock.nowMs()) - downAfterMs(state);
-    return [...leader.progress.values()].filter(({ answeredMs }) => answeredMs >= sinceMs);
-  }
-
-  #lastCommon(leader: Leader): string[] {
-    if (this.#common !== null) return [this.#common];
-    return [...leader.progress.values()].flatMap(({ status }) => status?.commonCommands ?? []);
+    return answeredMs < quorumContactMs(state, leader, clock.nowMs()) - downAfterMs(state);
   }
 
   /** A leader logged commands only once all members had a typed state machine. */
@@ -159,28 +143,32 @@ export class CommandGate {
 
 const isUnheard = ({ status }: Progress): boolean => status === undefined;
 
-const announcementOf = ({ status }: Progress): string => status?.commands ?? "";
+const hasMachine = ({ status }: Progress): boolean => (status?.commands ?? "") !== "";
 
-const hasMachine = (progress: Progress): boolean => announcementOf(progress) !== "";
+const idsOf = (members: readonly Progress[]): string[] => members.map(({ member }) => member.id);
 
 const listOf = (ids: readonly string[]): string => ids.toSorted().join(", ");
 
 const NOT_ENABLED = { type: "error", code: "FEATURE_NOT_ENABLED", mayHaveExecuted: false, leader: null } as const;
 
-function notAnnounced(command: string, ids: readonly string[]): ClientResponse {
+function notAnnounced(command: string, ids: readonly string[], down: readonly string[]): ClientResponse {
   const nodes = listOf(ids);
-  const message = `the command "${command}" has not been announced by ${nodes}. Check the name, or deploy a state machine that has it there`;
+  const advice =
+    down.length === 0
+      ? ""
+      : `. The leader gets no answer from ${listOf(down)}: start each with such a state machine, or remove it`;
+  const message = `the command "${command}" has not been announced by ${nodes}. Check the name, or deploy a state machine that has it there${advice}`;
   return { ...NOT_ENABLED, message, nodes, command };
 }
 
 function notStarted(members: readonly Progress[], advice: string): ClientResponse {
-  const nodes = listOf(members.map(({ member }) => member.id));
+  const nodes = listOf(idsOf(members));
   const message = `the state machine starts once every member has it, and it has not been announced by ${nodes}. ${advice}`;
   return { ...NOT_ENABLED, message, nodes };
 }
 
 function notCompared(members: readonly Progress[]): ClientResponse {
-  const nodes = listOf(members.map(({ member }) => member.id));
+  const nodes = listOf(idsOf(members));
   const message = `the voters must compare their state machines once, and ${nodes} must take part. ${BRING_BACK}`;
   return { ...NOT_ENABLED, message, nodes };
 }

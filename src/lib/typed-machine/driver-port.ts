@@ -1,12 +1,14 @@
 /**
  * This folder is a node's work for a typed state machine, whose handlers and state are in `store/machine`. The driver
- * reaches it only through `TypedMachinePort`, which this file assembles from four parts:
+ * reaches it only through `TypedMachinePort`, which this file assembles from these parts:
  *
- * - `command-gate.ts` decides from the members' announcements whether a command may run.
+ * - `member-commands.ts` knows which commands each member has.
+ * - `command-gate.ts` decides from that whether a command may run.
  * - `command-trials.ts` runs it on the leader, and turns it into the entries of its outcome.
  * - `early-queries.ts` holds queries until the log has produced a state.
  * - `migration` takes a cluster from logged commands to logged outcomes.
  */
+
 import type { Proposal } from "../raft/core/event.ts";
 import type { FollowerStatus, Heartbeat, Message } from "../raft/core/message.ts";
 import type { Leader } from "../raft/core/state.ts";
@@ -18,6 +20,7 @@ import type { CommandNames } from "../store/machine/command-names.ts";
 import { CommandGate } from "./command-gate.ts";
 import { CommandTrials } from "./command-trials.ts";
 import { EarlyQueries } from "./early-queries.ts";
+import { MemberCommands } from "./member-commands.ts";
 import { StateComparison } from "./migration/state-comparison.ts";
 
 export interface DriverPortDeps extends TypedMachineHost {
@@ -32,6 +35,7 @@ export interface DriverPortDeps extends TypedMachineHost {
 export class DriverPort implements TypedMachinePort {
   readonly #deps: DriverPortDeps;
   readonly #comparison: StateComparison;
+  readonly #members: MemberCommands;
   readonly #gate: CommandGate;
   readonly #trials: CommandTrials;
   readonly #earlyQueries: EarlyQueries;
@@ -39,21 +43,23 @@ export class DriverPort implements TypedMachinePort {
   constructor(deps: DriverPortDeps) {
     this.#deps = deps;
     this.#comparison = new StateComparison(deps);
-    this.#gate = new CommandGate({ ...deps, comparison: this.#comparison });
+    this.#members = new MemberCommands(deps);
+    this.#gate = new CommandGate({ ...deps, members: this.#members, comparison: this.#comparison });
     this.#trials = new CommandTrials({ ...deps, gate: this.#gate });
     this.#earlyQueries = new EarlyQueries({ ...deps, gate: this.#gate });
   }
 
   hear(message: Message): void {
-    this.#gate.hear(message);
+    this.#members.hear(message);
   }
 
   heartbeatFields(): Partial<Heartbeat> {
-    return this.#gate.heartbeatFields();
+    const { role } = this.#deps.state;
+    return role.name === "leader" && this.#gate.knowsAllMembers(role) ? this.#members.heartbeatFields(role) : {};
   }
 
   statusFields(status: FollowerStatus): Partial<FollowerStatus> {
-    return { ...this.#gate.statusFields(), ...this.#comparison.statusFields(status) };
+    return { ...this.#members.statusFields(), ...this.#comparison.statusFields(status) };
   }
 
   get yieldsPriority(): boolean {

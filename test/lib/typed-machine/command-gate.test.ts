@@ -1,10 +1,12 @@
 /**
- * A leader refuses a command of a typed state machine while a member that answers has announced a machine without it.
+ * A leader refuses a command of a typed state machine while a member has last announced a machine without it.
  * These tests run a real driver and play the other members.
  */
+
 import { describe, expect, test } from "vitest";
 import { lastPosition } from "../../../src/lib/raft/core/log.ts";
 import { downAfterMs } from "../../../src/lib/raft/core/membership.ts";
+import { storageFailed } from "../../../src/lib/storage/storage-errors.ts";
 import { announcementOf } from "../../../src/lib/store/machine/announcement.ts";
 import { defineMachine } from "../../../src/lib/store/machine/definition.ts";
 import { TypedMachine } from "../../../src/lib/store/machine/typed-machine.ts";
@@ -73,6 +75,12 @@ const notEnabled = (name: string, nodes: string) => ({
   message: expect.stringContaining(`"${name}" has not been announced by ${nodes}.`),
 });
 
+/** The refusal of `take` because of n3, which is down. */
+const START_N3 = {
+  ...notEnabled("take", "n3"),
+  message: expect.stringContaining("no answer from n3: start each with such a state machine, or remove it"),
+};
+
 test("a follower lists the commands that its state machine knows in each heartbeat acknowledgement", async () => {
   const rig = await follower(options());
   expect(rig.sentOf("heartbeatAck").at(-1)?.body.status?.commands).toBe(announcementOf(NEW));
@@ -102,7 +110,7 @@ describe("a command that was newly added to the state machine", () => {
     expect(call(rig, "take")).toMatchObject(OK);
   });
 
-  test("is refused again from the first node of a rollback on, until that node is down", async () => {
+  test("is refused again from the first node of a rollback on, even when that node is down, until it returns with it", async () => {
     const rig = await startedLeader();
     for (const id of ["n2", "n3"]) announce(rig, id, NEW);
     expect(call(rig, "take")).toMatchObject(OK);
@@ -110,7 +118,19 @@ describe("a command that was newly added to the state machine", () => {
     silenceOfN3(rig, downAfterMs(rig.state) / 2);
     expect(call(rig, "take")).toMatchObject(notEnabled("take", "n3"));
     silenceOfN3(rig, downAfterMs(rig.state));
+    expect([call(rig, "add"), call(rig, "take")]).toMatchObject([OK, START_N3]);
+    announce(rig, "n3", NEW);
     expect(call(rig, "take")).toMatchObject(OK);
+  });
+
+  test("runs once the member that is down and lacks it has been removed", async () => {
+    const rig = await startedLeader();
+    announce(rig, "n3", OLD);
+    silenceOfN3(rig, 2 * downAfterMs(rig.state));
+    const removed = rig.driver.changeMembers({ type: "remove", id: "n3" });
+    await expect.poll(() => commitAll(rig) ?? rig.driver.membership.configuration.voters).toHaveLength(2);
+    await expect.poll(() => commitAll(rig) ?? call(rig, "take")).toMatchObject(OK);
+    await removed;
   });
 
   test("is refused while a learner lacks it", async () => {
@@ -127,7 +147,9 @@ describe("a command that was newly added to the state machine", () => {
     announce(rig, "n2", NEW);
     announce(rig, "n3", OLD);
     rig.clock.freeze(2 * downAfterMs(rig.state));
-    expect(send(rig, "take")).toMatchObject([notEnabled("take", "n3")]);
+    const [refusal] = send(rig, "take");
+    expect(refusal).toMatchObject(notEnabled("take", "n3"));
+    expect(refusal.message).not.toContain("no answer");
   });
 
   test("is not blocked by a member without a state machine", async () => {
@@ -165,6 +187,10 @@ describe("at a change of leader", () => {
       rig.receive("n2", rig.state.term + 1, body);
       rig.sync();
     }
+    return elected(rig);
+  }
+
+  function elected(rig: Rig): Rig {
     rig.receive("n2", rig.state.term, { type: "timeoutNow" });
     rig.sync();
     rig.grant("n2", rig.state.term);
@@ -172,7 +198,29 @@ describe("at a change of leader", () => {
     return rig;
   }
 
-  test("heartbeats carry the commands that all answering members have, once the leader knows them", async () => {
+  /** Returns a follower that has heard the last heartbeat of `leader`. */
+  async function followerOf(leader: Rig): Promise<Rig> {
+    const rig = await follower({ ...options(), announcedByAll: () => announcementOf(OLD) });
+    rig.receive("n2", rig.state.term, { ...leader.sentOf("heartbeat").at(-1)?.body, ...heartbeat(2) });
+    return rig;
+  }
+
+  /** Returns a leader that has started on the folder of `before`, and has heard no record since. */
+  async function restarted(before: Rig): Promise<Rig> {
+    const storedCommands = before.storage.commandsFile.stored;
+    return elected(await follower({ ...options(), announcedByAll: () => announcementOf(OLD), storedCommands }));
+  }
+
+  /** Returns a leader that has heard these announcements, and has then sent a heartbeat. */
+  async function leaderWith(ofN2: readonly string[], ofN3: readonly string[]): Promise<Rig> {
+    const rig = await startedLeader();
+    announce(rig, "n2", ofN2);
+    announce(rig, "n3", ofN3);
+    rig.clock.pass(TIMING.heartbeatMs);
+    return rig;
+  }
+
+  test("heartbeats carry the commands that all members have, once the leader knows them", async () => {
     const rig = await startedLeader();
     silenceOfN3(rig, 2 * TIMING.heartbeatMs);
     expect(commonOf(rig)).toBeUndefined();
@@ -180,7 +228,11 @@ describe("at a change of leader", () => {
     silenceOfN3(rig, TIMING.heartbeatMs);
     expect(commonOf(rig)).toBe(announcementOf(OLD));
     silenceOfN3(rig, 2 * downAfterMs(rig.state));
+    expect(commonOf(rig)).toBe(announcementOf(OLD));
+    announce(rig, "n3", NEW);
+    silenceOfN3(rig, TIMING.heartbeatMs);
     expect(commonOf(rig)).toBe(announcementOf(NEW));
+    expect(rig.sentOf("heartbeat").at(-1)?.body).not.toHaveProperty("extraCommands");
   });
 
   test.each([
@@ -211,10 +263,44 @@ describe("at a change of leader", () => {
     expect(answers).toMatchObject([TRY_AGAIN]);
   });
 
-  test("a command that a member lacked runs once that member counts as down", async () => {
-    const rig = await successor(OLD);
+  describe.each<[string, (leader: Rig) => Promise<Rig>]>([
+    ["changes of leader", async (leader) => elected(await followerOf(leader))],
+    ["restarts of the leader", restarted],
+    ["restarts of a follower that then leads", async (leader) => restarted(await followerOf(leader))],
+  ])("over several %s, a member that is down", (_, next) => {
+    test.each([
+      ["blocks the command that it lacked, and no other", NEW, OLD, START_N3],
+      ["does not block the command that only another member lacked", OLD, NEW, OK],
+    ])("%s", async (_, ofN2, ofN3, expected) => {
+      let rig = await leaderWith(ofN2, ofN3);
+      for (let changes = 0; changes < 2; changes += 1) {
+        rig = await next(rig);
+        announce(rig, "n2", NEW);
+        expect(call(rig, "add")).toMatchObject(OK);
+        silenceOfN3(rig, 2 * downAfterMs(rig.state));
+        expect([call(rig, "add"), call(rig, "take")]).toMatchObject([OK, expected]);
+      }
+    });
+  });
+
+  test("a member that is down blocks nothing if no node knows what it has", async () => {
+    const rig = await successor();
     silenceOfN3(rig, 2 * downAfterMs(rig.state));
     expect(call(rig, "take")).toMatchObject(OK);
+  });
+
+  test("the extra commands of members that do not fit into a heartbeat are left out", async () => {
+    const many = Array.from({ length: 250 }, (_, at) => `command${at}`);
+    const { extraCommands } = (await leaderWith(many, many)).sentOf("heartbeat").at(-1)?.body ?? {};
+    expect(extraCommands?.split(" ").map((entry) => entry.split(":")[0])).toEqual(["n1", "n2"]);
+  });
+
+  test("a node stops if the disk fails while it stores the members' commands", async () => {
+    const rig = await follower(options());
+    const error = storageFailed(new Error("EIO"));
+    rig.storage.commandsFile.save = () => Promise.reject(error);
+    rig.receive("n2", 1, { ...heartbeat(2), commonCommands: announcementOf(OLD) });
+    await expect.poll(() => rig.stopped).toEqual([error]);
   });
 
   test("a command whose rollout has ended waits only for a majority", async () => {
@@ -229,6 +315,11 @@ describe("at a change of leader", () => {
     const rig = await successor();
     rig.report("n2", other.sentOf("heartbeatAck").at(-1)?.body.status);
     expect([call(rig, "add"), call(rig, "take")]).toMatchObject([OK, TRY_AGAIN]);
+    for (let ms = 0; ms < 2 * downAfterMs(rig.state); ms += TIMING.heartbeatMs) {
+      rig.clock.pass(TIMING.heartbeatMs);
+      rig.report("n2", other.sentOf("heartbeatAck").at(-1)?.body.status);
+    }
+    expect([call(rig, "take"), commonOf(rig)]).toMatchObject([START_N3, announcementOf(OLD)]);
   });
 });
 

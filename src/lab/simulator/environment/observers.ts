@@ -39,6 +39,7 @@ export function observedStorage(storage: Storage, instance: string, checkers: Ch
       return storage.bytesOnDisk;
     },
     snapshots: observedSnapshots(storage.snapshots, (last) => checkers.durable.snapshot(member, last)),
+    commandsFile: storage.commandsFile,
     append,
     forget: (base) => storage.forget(base),
     recheckSpace: () => storage.recheckSpace(),

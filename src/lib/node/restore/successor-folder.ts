@@ -5,6 +5,7 @@
  * Invariant: wherever the writing is cut off, the folder is as it was, or complete, or marked as unfinished
  * (`storage/restore-marker.ts`).
  */
+
 import { randomBytes } from "node:crypto";
 import { rmdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -16,6 +17,7 @@ import {
   type LogPosition,
   type NodeId,
 } from "../../raft/core/types.ts";
+import { COMMANDS_FILE } from "../../storage/commands-file.ts";
 import type { FileSystem } from "../../storage/file-system.ts";
 import { FORMATION_FILE } from "../../storage/formation-file.ts";
 import { DEFAULT_SEGMENT_BYTES, firstSegment } from "../../storage/open-storage.ts";
@@ -101,7 +103,13 @@ export interface SuccessorRequest extends LockWaitOption {
   };
 }
 
-const NAMED_FILES: readonly string[] = [SNAPSHOT_NAME, FORMATION_FILE, VERDICT_FILE, ...Object.values(MARKERS).flat()];
+const NAMED_FILES: readonly string[] = [
+  SNAPSHOT_NAME,
+  FORMATION_FILE,
+  VERDICT_FILE,
+  COMMANDS_FILE,
+  ...Object.values(MARKERS).flat(),
+];
 
 /** Whether a file holds part of a node's state, or was being written to do so. No other file is ever removed. */
 export function isStateFile(name: string): boolean {

@@ -76,8 +76,10 @@ export interface Heartbeat {
   readonly connection?: string;
   /** The leader's disk is full, so no entry will show a follower whether its own is (`driver/disk-space.ts`). */
   readonly isDiskFull?: true;
-  /** The typed commands that all answering members have. The driver adds and reads it, and the core ignores it. */
+  /** The typed commands that all members have. The driver adds and reads it, and the core ignores it. */
   readonly commonCommands?: string;
+  /** The typed commands that single members have besides. It is handled as `commonCommands` is. */
+  readonly extraCommands?: string;
 }
 
 export interface HeartbeatAck {

@@ -15,7 +15,7 @@ import type { Storage } from "../ports/storage.ts";
 import type { Coordinator, CoordinatorHost } from "../ports/store.ts";
 import type { StepTracer } from "../ports/trace.ts";
 import type { Transport, TransportIdentity } from "../ports/transport.ts";
-import type { TypedMachinePort } from "../ports/typed-machine.ts";
+import type { CommandsFile, TypedMachinePort } from "../ports/typed-machine.ts";
 import type { Sessions } from "./apply/sessions.ts";
 import type { HandlerTimeListener, SlowCalls } from "./apply/slow-calls.ts";
 import type { StateMachineHost } from "./apply/state-machine-host.ts";
@@ -57,6 +57,9 @@ export interface TypedMachineHost {
   readonly host: StateMachineHost;
   readonly sessions: Sessions;
   readonly slowCalls: SlowCalls | null;
+  readonly commandsFile: CommandsFile;
+  /** Stops the node. */
+  fail(error: GraftError): void;
   isDiskFull(): boolean;
   requestDrain(): void;
   transferLeadership(to: NodeId, by: "diverged"): Promise<void>;

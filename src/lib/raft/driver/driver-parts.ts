@@ -115,6 +115,8 @@ export function createDriverParts(deps: DriverDeps, hooks: DriverHooks): DriverP
       host,
       sessions,
       slowCalls,
+      commandsFile: deps.storage.commandsFile,
+      fail: hooks.fail,
       isDiskFull: () => diskSpace.full,
       requestDrain: hooks.requestDrain,
       transferLeadership: hooks.transferLeadership,

@@ -5,9 +5,11 @@
  * STORAGE_FAILED the state on disk is unknown, and the store refuses all further work. After DISK_FULL the batch does
  * not count as written, and the store keeps working.
  */
+
 import type { Entry } from "../core/entry.ts";
 import type { Configuration, HardState, Index, LogPosition, NodeId } from "../core/types.ts";
 import type { SnapshotStore } from "./snapshots.ts";
+import type { CommandsFile } from "./typed-machine.ts";
 
 /** The identity of a data folder. It is created with the folder and never changes. */
 export interface Identity {
@@ -71,6 +73,7 @@ export interface Storage {
   /** Releases the entries up to `base`, which a durable snapshot covers. This takes effect with the next `append`. */
   forget(base: LogPosition): void;
   readonly snapshots: SnapshotStore;
+  readonly commandsFile: CommandsFile;
   /** The disk has no space for more entries. Some space stays reserved for votes and terms. */
   readonly full: boolean;
   /** Checks in the background whether there is space again, and updates `full`. */

@@ -70,6 +70,23 @@ export interface StartRule {
   startsWith(entry: Uint8Array, index: Index, hasModule: boolean): boolean;
 }
 
+/** Which commands the members have, in the two fields of a heartbeat. */
+export interface CommandsRecord {
+  readonly commonCommands: string;
+  readonly extraCommands: string;
+}
+
+/** Keeps the last record in the data folder. The driver only passes this on. */
+export interface CommandsFile {
+  readonly stored: CommandsRecord | null;
+  /**
+   * Writes `record` unless it is stored already. Nothing is written while another write runs or the disk is full, so
+   * call this again and again.
+   * @throws GraftError STORAGE_FAILED
+   */
+  save(record: CommandsRecord): Promise<void>;
+}
+
 /** Whether the log has produced the machine's state. Until then each node has what its own `initial` has returned. */
 export const hasReplicatedState = (machine: TypedState): boolean => machine.hasOutcomes || machine.hasCommands;
 

@@ -15,9 +15,11 @@ export const hashOfName = (name: string): string =>
 export const announcementOf = (names: readonly string[]): string =>
   (names.length === 0 ? [""] : names).map(hashOfName).sort().join(",");
 
+export const hashesIn = (announcement: string): string[] => announcement.split(",");
+
 /** Returns the announcement of the names that `own` and all of `others` contain. */
 export function commonAnnouncement(own: string, others: readonly string[]): string {
   if (others.every((other) => other === own)) return own;
-  const common = own.split(",").filter((hash) => others.every((other) => other.includes(hash)));
+  const common = hashesIn(own).filter((hash) => others.every((other) => other.includes(hash)));
   return common.length === 0 ? announcementOf([]) : common.join(",");
 }

@@ -21,8 +21,6 @@ export interface CommandNames extends TypedState, OutcomeMachine, MigratingMachi
   nameOf(command: Uint8Array): { readonly name: string } | { readonly problem: string };
   /** Returns a function that reports whether an announcement contains `name`. */
   matcher(name: string): (announcement: string) => boolean;
-  /** Returns the announcement of those names of this node that all of `announcements` contain too. */
-  commonWith(announcements: readonly string[]): string;
 }
 
 export interface NamedStateMachine extends OwnStateMachine {

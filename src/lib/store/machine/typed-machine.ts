@@ -11,7 +11,7 @@
  */
 import { invalidOption, reasonOf } from "../../errors.ts";
 import type { Index, Term } from "../../raft/core/types.ts";
-import { announcementOf, commonAnnouncement, hashOfName } from "./announcement.ts";
+import { announcementOf, hashOfName } from "./announcement.ts";
 import { type Handler, rejected, runMachineCommand, runQuery } from "./calls.ts";
 import type { CommandNames, NamedStateMachine } from "./command-names.ts";
 import type { InputSchema, MachineDefinition } from "./definition.ts";
@@ -161,10 +161,6 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
   matcher(name: string): (announcement: string) => boolean {
     const hash = this.#hashes.get(name) ?? hashOfName(name);
     return (announcement) => announcement.includes(hash);
-  }
-
-  commonWith(announcements: readonly string[]): string {
-    return commonAnnouncement(this.announcement, announcements);
   }
 
   /** Runs a command that is not in the log. */

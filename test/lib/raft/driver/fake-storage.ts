@@ -7,6 +7,7 @@ import { GraftError } from "../../../../src/lib/errors.ts";
 import type { Entry } from "../../../../src/lib/raft/core/entry.ts";
 import type { HardState, LogPosition } from "../../../../src/lib/raft/core/types.ts";
 import type { Recovered, Storage, StorageBatch } from "../../../../src/lib/raft/ports/storage.ts";
+import type { CommandsRecord } from "../../../../src/lib/raft/ports/typed-machine.ts";
 import { MemorySnapshots } from "./memory-snapshots.ts";
 
 /** The stored state from which a node starts: that of a new folder, or what has survived a power cut. */
@@ -33,6 +34,12 @@ export class FakeStorage implements Storage {
   readonly recovered: Recovered;
   readonly appended: StorageBatch[] = [];
   readonly snapshots: MemorySnapshots;
+  readonly commandsFile: { stored: CommandsRecord | null; save(record: CommandsRecord): Promise<void> } = {
+    stored: null,
+    async save(record) {
+      this.stored = record;
+    },
+  };
   /** The positions up to which the driver has allowed the log to be compacted, in order. */
   readonly forgotten: LogPosition[] = [];
   /** The hard state that would survive a power cut. */

@@ -33,6 +33,7 @@ import type { Logger } from "../../../../src/lib/raft/ports/log.ts";
 import type { OpenMemoryMeter } from "../../../../src/lib/raft/ports/memory.ts";
 import type { Storage } from "../../../../src/lib/raft/ports/storage.ts";
 import type { Transport } from "../../../../src/lib/raft/ports/transport.ts";
+import type { CommandsRecord } from "../../../../src/lib/raft/ports/typed-machine.ts";
 import type { NamedStateMachine } from "../../../../src/lib/store/machine/command-names.ts";
 import { Store } from "../../../../src/lib/store/store.ts";
 import { DriverPort } from "../../../../src/lib/typed-machine/driver-port.ts";
@@ -70,6 +71,8 @@ export interface RigOptions {
   readonly typedMachine?: NamedStateMachine;
   readonly announcedByAll?: () => string;
   readonly hasRunWithoutMachine?: boolean;
+  /** What an earlier run has stored of the members' commands. */
+  readonly storedCommands?: CommandsRecord | null;
   /** Stands in for the application's `lead()` callback. By default there is none. */
   readonly work?: LeaderWork;
   /** Supplies the node's memory readings. By default the node does not monitor its memory. */
@@ -206,6 +209,7 @@ export class Rig {
     } = options;
     const names = options.typedMachine?.commandNames;
     this.storage = new FakeStorage(newDisk(hardState), this.journal);
+    this.storage.commandsFile.stored = options.storedCommands ?? null;
     const { driver, state } = makeDriver({
       ...options,
       id: "n1",
