@@ -12,8 +12,8 @@
  * goes by what earlier leaders have heard (`member-commands.ts`).
  */
 
+import { contactOf, downAfterMs, isResponsive } from "../raft/core/contact.ts";
 import { quorumContactMs } from "../raft/core/leader.ts";
-import { downAfterMs } from "../raft/core/membership.ts";
 import type { Progress } from "../raft/core/progress.ts";
 import { type Leader, quorumProgress, type ServerState } from "../raft/core/state.ts";
 import { type ClientResponse, failureResponse } from "../raft/ports/client-listener.ts";
@@ -60,8 +60,7 @@ export class CommandGate {
     const { state, clock, names, comparison } = this.#deps;
     // An earlier leader may have logged the first outcome.
     if (names.hasOutcomes || state.appliedIndex < leader.firstIndex) return null;
-    const isRecent = ({ answeredMs }: Progress): boolean =>
-      clock.nowMs() - answeredMs < state.timing.electionTimeoutMaxMs;
+    const isRecent = (progress: Progress): boolean => isResponsive(state, progress, clock.nowMs());
     const isAnswering = (progress: Progress): boolean => progress.status !== undefined && isRecent(progress);
     const unannounced = this.#withoutMachine(leader);
     const lacking = unannounced.filter(isAnswering);
@@ -80,7 +79,7 @@ export class CommandGate {
   /** Whether the leader has learned all that it can of the members' commands, and so may pass them on. */
   knowsAllMembers(leader: Leader): boolean {
     if (this.#deps.members.hasRecord) return true;
-    return [...leader.progress.values()].every((progress) => !isUnheard(progress) || this.#isDown(leader, progress));
+    return [...leader.progress.values()].every((progress) => !lacksStatus(progress) || this.#isDown(leader, progress));
   }
 
   /** Returns the response that refuses a client's command, or null if the command may wait for its trial. */
@@ -112,7 +111,7 @@ export class CommandGate {
     const lacking = this.#lacking(leader, isIn);
     const down = lacking.filter((progress) => this.#isDown(leader, progress));
     // A member that has yet to answer may have got the command meanwhile, so it only delays the command.
-    const ids = idsOf(lacking.filter((progress) => !isUnheard(progress) || down.includes(progress)));
+    const ids = idsOf(lacking.filter((progress) => !lacksStatus(progress) || down.includes(progress)));
     if (!isIn(names.announcement)) ids.push(state.self.id);
     if (ids.length > 0) return notAnnounced(command, ids, idsOf(down));
     // Until a majority has answered, the command waits, and `lateRefusal` decides.
@@ -127,10 +126,10 @@ export class CommandGate {
     });
   }
 
-  #isDown(leader: Leader, { answeredMs }: Progress): boolean {
+  #isDown(leader: Leader, progress: Progress): boolean {
     const { state, clock } = this.#deps;
     // Silence is measured against the answers of the majority. After a long handler, all members would seem to be down.
-    return answeredMs < quorumContactMs(state, leader, clock.nowMs()) - downAfterMs(state);
+    return contactOf(progress).silentSinceMs < quorumContactMs(state, leader, clock.nowMs()) - downAfterMs(state);
   }
 
   /** A leader logged commands only once all members had a typed state machine. */
@@ -141,7 +140,8 @@ export class CommandGate {
   }
 }
 
-const isUnheard = ({ status }: Progress): boolean => status === undefined;
+/** A vote shows that a member is up, but its commands come only with its first heartbeat acknowledgement. */
+const lacksStatus = ({ status }: Progress): boolean => status === undefined;
 
 const hasMachine = ({ status }: Progress): boolean => (status?.commands ?? "") !== "";
 

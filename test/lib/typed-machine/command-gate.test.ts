@@ -4,8 +4,8 @@
  */
 
 import { describe, expect, test } from "vitest";
+import { downAfterMs } from "../../../src/lib/raft/core/contact.ts";
 import { lastPosition } from "../../../src/lib/raft/core/log.ts";
-import { downAfterMs } from "../../../src/lib/raft/core/membership.ts";
 import { storageFailed } from "../../../src/lib/storage/storage-errors.ts";
 import { announcementOf } from "../../../src/lib/store/machine/announcement.ts";
 import { defineMachine } from "../../../src/lib/store/machine/definition.ts";

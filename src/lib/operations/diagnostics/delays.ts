@@ -5,6 +5,7 @@
  * A round trip or a sync counts by the median of consecutive samples, so a slow spell counts in full and a
  * single outlier does not.
  */
+import { contactOf } from "../../raft/core/contact.ts";
 import type { Progress } from "../../raft/core/progress.ts";
 import type { ServerState } from "../../raft/core/state.ts";
 import type { NodeId } from "../../raft/core/types.ts";
@@ -44,7 +45,7 @@ export class DelayMonitor {
     for (const [id, progress] of role.progress) {
       if (progress.answeredRound === 0) continue;
       const { all, lagging } = this.#mediansOf(id, progress);
-      const { answeredMs } = progress;
+      const answeredMs = contactOf(progress).silentSinceMs;
       const ms = nowMs - answeredMs;
       if (all.offer(answeredMs, ms) && isLagging(progress, role.progress.values())) lagging.offer(answeredMs, ms);
     }

@@ -8,6 +8,7 @@
  * - `answeredMs` is the time at which the acknowledged round was *sent*, never the time at which the response arrived.
  *   A response that was in flight during a pause proves nothing about the present.
  */
+import { contactOf } from "./contact.ts";
 import { entryBytes } from "./entry.ts";
 import { heartbeatIntervalMs, leaseFromMs, renewLease } from "./extensions/lease.ts";
 import { offerLeadership } from "./extensions/priority.ts";
@@ -18,7 +19,7 @@ import { becomeFollower } from "./follower.ts";
 import { lastPosition, slice } from "./log.ts";
 import { advanceMembership } from "./membership.ts";
 import type { HeartbeatAck, Message } from "./message.ts";
-import { newProgress } from "./progress.ts";
+import { newProgress, recordAnswer } from "./progress.ts";
 import { allMembers } from "./quorum.ts";
 import { assignReadIndexes, assignReadRound, confirmReads, needsReadRound } from "./read-index.ts";
 import { advanceCommit, detectLostEntries } from "./replication.ts";
@@ -42,12 +43,7 @@ export function becomeLeader(turn: Turn, { granted, early, hasWaiver }: Candidat
     rounds: [],
     heartbeatAtMs: nowMs,
     firstIndex: index + 1,
-    progress: new Map(
-      others.map((member) => {
-        const mode = granted.has(member.id) ? "stream" : "probe";
-        return [member.id, newProgress(member, index, nowMs, mode)];
-      }),
-    ),
+    progress: new Map(others.map((member) => [member.id, newProgress(member, index, nowMs, granted.has(member.id))])),
     uncommittedBytes: 0,
     reads: [],
     transfer: null,
@@ -87,7 +83,7 @@ export function sendHeartbeat(turn: Turn, leader: Leader): void {
 
 /** Returns the send time of the newest heartbeat round that a majority, including the leader, has acknowledged. */
 export const quorumContactMs = (state: ServerState, leader: Leader, nowMs: number): number =>
-  quorumProgress(state, leader, nowMs, ({ answeredMs }) => answeredMs);
+  quorumProgress(state, leader, nowMs, (progress) => contactOf(progress).silentSinceMs);
 
 /**
  * Handles a deadline of the leader: a transfer that has timed out, a lost quorum, a disk that hangs, or the next
@@ -111,7 +107,8 @@ export function countHeartbeatAck(turn: Turn, leader: Leader, { from }: Message,
   const progress = progressOf(leader, from);
   if (progress === undefined) return;
   const answered = leader.rounds.findLast(({ round }) => round === ack.round);
-  if (answered !== undefined) progress.answeredMs = Math.max(progress.answeredMs, answered.sentAtMs);
+  // Round 0 is the refusal of a heartbeat from an older term.
+  if (ack.round > 0) recordAnswer(progress, answered?.sentAtMs);
   progress.answeredRound = Math.max(progress.answeredRound, Math.min(ack.round, leader.round));
   progress.priority = ack.priority;
   if (ack.status !== undefined) progress.status = ack.status;

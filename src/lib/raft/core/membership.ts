@@ -13,6 +13,7 @@
  * - A leader that is not in the new `voters` steps down when that configuration is committed.
  */
 
+import { isDown } from "./contact.ts";
 import type { Refusal } from "./effect.ts";
 import { type Entry, entryBytes } from "./entry.ts";
 import type { MemberChange } from "./event.ts";
@@ -67,21 +68,12 @@ export function refusalOf(state: ServerState, leader: Leader, change: MemberChan
   return isNeeded(state, leader, idOf(change), nowMs) ? "tooFewAnswer" : null;
 }
 
-/**
- * A shorter silence does not count as down, however short the timeouts are. The server may be waiting for a CPU or
- * collecting garbage.
- */
-const DOWN_AFTER_MS_MIN = 1_000;
-
-export const downAfterMs = ({ timing }: ServerState): number =>
-  Math.max(timing.electionTimeoutMaxMs, DOWN_AFTER_MS_MIN);
-
 /** Returns true if `id` is a responsive voter without which no majority of the remaining voters would respond. */
 function isNeeded(state: ServerState, leader: Leader, id: NodeId, nowMs: number): boolean {
   const { voters } = configurationIn(state);
   const answering = voters.filter((voter) => {
-    const answeredMs = progressOf(leader, voter)?.answeredMs ?? Number.NEGATIVE_INFINITY;
-    return sameMember(voter, state.self) || nowMs - answeredMs <= downAfterMs(state);
+    const progress = progressOf(leader, voter);
+    return progress === undefined ? sameMember(voter, state.self) : !isDown(state, progress, nowMs);
   });
   const staying = without(answering, id).length;
   return staying < answering.length && staying <= without(voters, id).length / 2;
@@ -99,7 +91,7 @@ export function mayJoin(state: ServerState, { id }: Member, nowMs: number): bool
   if (role.name !== "leader" || id === self.id) return false;
   const progress = role.progress.get(id);
   if (progress === undefined) return allMembers(configurationIn(state)).length < MEMBERS_MAX;
-  return nowMs - progress.answeredMs > downAfterMs(state);
+  return isDown(state, progress, nowMs);
 }
 
 export const idOf = (change: MemberChange): NodeId => (change.type === "add" ? change.member.id : change.id);

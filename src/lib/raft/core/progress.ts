@@ -53,8 +53,10 @@ export interface Progress {
   sentAtMs: number;
   /** The newest heartbeat round that the follower has acknowledged, or 0. */
   answeredRound: number;
-  /** When `answeredRound` was *sent*. Until the first acknowledgement, the time at which this record was created. */
-  answeredMs: number;
+  /** When this record was created: at the election, or when the member was added. */
+  readonly createdMs: number;
+  /** When the follower was last known to be up, or null if it has never answered. `contact.ts` reads this. */
+  answeredMs: number | null;
   /** The priority that the follower last reported. */
   priority: number;
   /** From the latest heartbeat acknowledgement. Absent if the follower has not responded yet. */
@@ -78,14 +80,9 @@ export const UNSTORED_MAX = { messages: 4096, bytes: 8 * 1024 * 1024 };
 export const messagesOnLink = ({ inFlight, received }: Progress): number => inFlight.length - (received?.messages ?? 0);
 export const bytesOnLink = ({ inFlightBytes, received }: Progress): number => inFlightBytes - (received?.bytes ?? 0);
 
-export const newProgress = (
-  member: Member,
-  lastIndex: Index,
-  nowMs: number,
-  mode: "probe" | "stream" = "probe",
-): Progress => ({
+export const newProgress = (member: Member, lastIndex: Index, nowMs: number, hasVoted = false): Progress => ({
   member,
-  mode,
+  mode: hasVoted ? "stream" : "probe",
   matchIndex: 0,
   nextIndex: lastIndex + 1,
   inFlight: [],
@@ -94,12 +91,21 @@ export const newProgress = (
   sentInRound: 0,
   sentAtMs: Number.NEGATIVE_INFINITY,
   answeredRound: 0,
-  answeredMs: nowMs,
+  createdMs: nowMs,
+  answeredMs: hasVoted ? nowMs : null,
   priority: 0,
   paceUntilMs: Number.NEGATIVE_INFINITY,
   pacedToIndex: lastIndex,
   window: newWindow(),
 });
+
+/**
+ * Records that the follower has answered a message that was *sent* at `sentAtMs`. If that time is unknown, the earliest
+ * possible one counts.
+ */
+export function recordAnswer(progress: Progress, sentAtMs = progress.createdMs): void {
+  progress.answeredMs = Math.max(progress.answeredMs ?? sentAtMs, sentAtMs);
+}
 
 /** Returns true if another AppendEntries may be sent now. */
 export function maySend(progress: Progress): boolean {
@@ -139,6 +145,7 @@ export function recordReceived(progress: Progress, index: Index): void {
 
 /** Records that the follower has stored all entries up to `matchIndex`. */
 export function recordMatch(progress: Progress, matchIndex: Index): void {
+  recordAnswer(progress);
   while (progress.inFlight[0] !== undefined && progress.inFlight[0].lastIndex <= matchIndex) {
     progress.inFlightBytes -= progress.inFlight[0].bytes;
     if (progress.received !== undefined && progress.received.messages > 0) {

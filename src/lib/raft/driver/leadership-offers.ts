@@ -3,12 +3,14 @@
  * block all writes.
  *
  * The first offer waits for one election timeout, because a snapshot may free space sooner. Offers then go to each
- * caught-up voter with space in turn, but only while a majority has space (`core/extensions/full-disks.ts`). Clients
+ * fit and caught-up voter in turn, but only while a majority has space (`core/extensions/full-disks.ts`). Clients
  * wait while an offer is open, so the pause between offers doubles up to a limit.
  */
-import { hasSpace, majorityHasSpace } from "../core/extensions/full-disks.ts";
+
+import { majorityHasSpace } from "../core/extensions/full-disks.ts";
+import { fitVoters } from "../core/extensions/succession.ts";
 import { lastPosition } from "../core/log.ts";
-import { configurationIn, type Leader, progressOf, type ServerState } from "../core/state.ts";
+import type { Leader, ServerState } from "../core/state.ts";
 import type { NodeId } from "../core/types.ts";
 import { backoffMs } from "../ports/backoff.ts";
 
@@ -55,12 +57,8 @@ export class LeadershipOffers {
   }
 }
 
-/** Returns the voters that have space and the whole log, and have answered within an election timeout. */
+/** Returns the voters that are fit to lead and have the whole log. */
 const caughtUpVoters = (state: ServerState, leader: Leader, nowMs: number): NodeId[] =>
-  configurationIn(state)
-    .voters.filter((voter) => {
-      const progress = progressOf(leader, voter);
-      if (progress === undefined || nowMs - progress.answeredMs >= state.timing.electionTimeoutMinMs) return false;
-      return hasSpace(state, progress, nowMs) && progress.matchIndex === lastPosition(state.log).index;
-    })
-    .map(({ id }) => id);
+  fitVoters(state, leader, nowMs)
+    .filter(({ matchIndex }) => matchIndex === lastPosition(state.log).index)
+    .map(({ member }) => member.id);

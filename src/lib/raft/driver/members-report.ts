@@ -1,4 +1,5 @@
 /** Builds the leader's report on each member from the core's state, without changing that state. */
+import { silentMs } from "../core/contact.ts";
 import { isReplaying } from "../core/extensions/apply-lag.ts";
 import { enabledFeatureLevel } from "../core/extensions/feature-level.ts";
 import { lastPosition } from "../core/log.ts";
@@ -30,12 +31,13 @@ function reportOfLeader(state: ServerState): MemberReport {
 
 function reportOf(state: ServerState, leader: Leader, member: Member, nowMs: number): MemberReport {
   const { id } = member;
-  const { answeredMs = nowMs, matchIndex = 0, status } = leader.progress.get(id) ?? {};
+  const progress = leader.progress.get(id);
+  const { matchIndex = 0, status } = progress ?? {};
   const reachedIndex = status?.isReplaying === true ? Math.min(matchIndex, status.appliedIndex) : matchIndex;
   return {
     id,
     role: isVoter(configurationIn(state), member) ? "follower" : "learner",
-    silentMs: Math.round(nowMs - answeredMs),
+    silentMs: progress === undefined ? 0 : Math.round(silentMs(progress, nowMs)),
     behind: matchIndex === 0 ? null : lastPosition(state.log).index - reachedIndex,
     replaying: status?.isReplaying === true,
     ...(status === undefined ? {} : { appliedIndex: status.appliedIndex, featureLevel: status.featureLevel }),

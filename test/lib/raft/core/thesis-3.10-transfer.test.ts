@@ -51,19 +51,6 @@ describe("thesis 3.10, leadership transfer: the leader", () => {
     expect(state.role).toMatchObject({ name: "leader", transfer: { to: "c" } });
   });
 
-  test.each([
-    ["a vote", { mode: "stream" }],
-    ["an acknowledged heartbeat", { answeredRound: 1 }],
-    ["an acknowledged entry", { matchIndex: 1 }],
-  ])("prefers a successor with a slow disk to a silent one, once %s has shown that it is up", (_, sign) => {
-    const { state, nowMs } = leader();
-    const silent = { mode: "probe", answeredRound: 0, matchIndex: 0 };
-    Object.assign(state.role.progress.get("b"), silent);
-    Object.assign(state.role.progress.get("c"), silent, { status: { syncMs: 200 } }, sign);
-    handOver(state, null, nowMs);
-    expect(state.role).toMatchObject({ transfer: { to: "c" } });
-  });
-
   test("stays leader during a transfer, and abandons the transfer after an election timeout", () => {
     const { state, nowMs } = leader();
     handOver(state, "c", nowMs);

@@ -9,6 +9,7 @@
  */
 
 import type { ThreadMeter } from "../../../platform/thread-meter.ts";
+import { contactOf, isResponsive } from "../../../raft/core/contact.ts";
 import type { Effect, RoleStatus } from "../../../raft/core/effect.ts";
 import type { Event } from "../../../raft/core/event.ts";
 import { isOutpaced } from "../../../raft/core/extensions/slow-leader.ts";
@@ -402,11 +403,10 @@ function lastLedTerm({ log, term }: ServerState, firstTerm = 0): Term {
 }
 
 /** Returns the other voters that had answered the leader, with a vote or later, shortly before `atMs` or after it. */
-function answeringAt({ log, timing }: ServerState, { progress, granted }: Leader, atMs: number): NodeId[] {
-  return [...progress.values()]
-    .filter(({ member }) => isVoter(configurationOf(log), member))
-    .filter(({ member, answeredRound }) => answeredRound > 0 || granted.has(member.id))
-    .filter(({ answeredMs }) => answeredMs >= atMs - timing.electionTimeoutMaxMs)
+function answeringAt(state: ServerState, leader: Leader, atMs: number): NodeId[] {
+  return [...leader.progress.values()]
+    .filter(({ member }) => isVoter(configurationOf(state.log), member))
+    .filter((progress) => contactOf(progress).hasAnswered && isResponsive(state, progress, atMs))
     .map(({ member }) => member.id);
 }
 

@@ -5,6 +5,7 @@
  * its term (§8). So without a majority that has space, a leader that gave way would end them until space is freed.
  * Followers report a full disk with their heartbeat acknowledgements. Safety never depends on it.
  */
+import { isResponsive } from "../contact.ts";
 import type { Progress } from "../progress.ts";
 import { sidesWithoutMajority } from "../quorum.ts";
 import { configurationIn, type Leader, progressOf, type ServerState } from "../state.ts";
@@ -22,8 +23,7 @@ export function majorityHasSpace(state: ServerState, leader: Leader, nowMs: numb
   const counts = (voter: Member): boolean => {
     if (sameMember(voter, state.self)) return state.disk.isFull !== true;
     const progress = progressOf(leader, voter);
-    if (progress === undefined || nowMs - progress.answeredMs >= state.timing.electionTimeoutMaxMs) return false;
-    return hasSpace(state, progress, nowMs);
+    return progress !== undefined && isResponsive(state, progress, nowMs) && hasSpace(state, progress, nowMs);
   };
   return sidesWithoutMajority(configurationIn(state), counts).length === 0;
 }

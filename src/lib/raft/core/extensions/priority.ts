@@ -3,13 +3,13 @@
  * (`slow-leader.ts`), or else to the highest priority. `priority-suspension.ts` keeps this from being repeated in vain.
  */
 import type { Progress } from "../progress.ts";
-import { configurationIn, type Leader, progressOf } from "../state.ts";
+import type { Leader } from "../state.ts";
 import { newTransfer } from "../transfer.ts";
 import type { Turn } from "../turn.ts";
-import { canServe } from "./apply-lag.ts";
-import { hasSpace, majorityHasSpace } from "./full-disks.ts";
+import { majorityHasSpace } from "./full-disks.ts";
 import { suspendPriority } from "./priority-suspension.ts";
 import { isOutpaced } from "./slow-leader.ts";
+import { fitVoters } from "./succession.ts";
 import { isMuchSlower, ownSyncMs, reportedSyncMs } from "./sync-time.ts";
 
 /** The number of election timeouts between two offers of leadership. */
@@ -20,11 +20,9 @@ export function offerLeadership(turn: Turn, leader: Leader): void {
   const { state, nowMs } = turn;
   if (nowMs < leader.offerAtMs || leader.transfer !== null || state.commitIndex < leader.firstIndex) return;
   let successor: Progress | null = null;
-  for (const voter of configurationIn(state).voters) {
-    const progress = progressOf(leader, voter);
-    if (progress === undefined || !isBetterLeader(turn, leader, progress)) continue;
-    if (successor !== null && progress.priority <= successor.priority) continue;
-    if (keepsUp(turn, leader, progress) && canServe(progress) && hasSpace(state, progress, nowMs)) successor = progress;
+  for (const progress of fitVoters(state, leader, nowMs)) {
+    if (!isBetterLeader(turn, leader, progress) || !keepsUp(turn, leader, progress)) continue;
+    if (successor === null || progress.priority > successor.priority) successor = progress;
   }
   if (successor === null || !majorityHasSpace(state, leader, nowMs)) return;
   if (isOutpaced(leader)) suspendPriority(state, nowMs, "slowDisk");
@@ -42,14 +40,13 @@ function isBetterLeader({ state, nowMs }: Turn, leader: Leader, progress: Progre
 }
 
 /**
- * Returns true if the follower responded within an election timeout and has the entries that the log held that long
- * ago. The rest will then arrive before the transfer times out, because the leader accepts no commands meanwhile.
- * Requiring the whole log would not work: while clients write, a follower always lacks some entries, and more so on a
- * longer link.
+ * Returns true if the follower has the entries that the log held an election timeout ago. The rest will then arrive
+ * before the transfer times out, because the leader accepts no commands meanwhile. Requiring the whole log would not
+ * work: while clients write, a follower always lacks some entries, and more so on a longer link.
  */
-function keepsUp({ state, nowMs }: Turn, { rounds }: Leader, { mode, matchIndex, answeredMs }: Progress): boolean {
+function keepsUp({ state, nowMs }: Turn, { rounds }: Leader, { mode, matchIndex }: Progress): boolean {
+  if (mode !== "stream") return false;
   const cutoffMs = nowMs - state.timing.electionTimeoutMinMs;
-  if (mode !== "stream" || answeredMs < cutoffMs) return false;
   const held = rounds.findLast(({ sentAtMs }) => sentAtMs <= cutoffMs)?.lastIndex ?? Number.POSITIVE_INFINITY;
   return matchIndex >= Math.min(state.commitIndex, held);
 }

@@ -7,6 +7,7 @@
  *   There is no hurry, because the followers' syncs commit the entries meanwhile.
  * - A *full* disk confirms no write either. It counts as hanging only if a majority has space (`full-disks.ts`).
  */
+import { isResponsive } from "../contact.ts";
 import { type Leader, quorumProgress, type ServerState } from "../state.ts";
 import { majorityHasSpace } from "./full-disks.ts";
 import { diskIsStalled, isMuchSlower, pendingSyncMs, reportedSyncMs } from "./sync-time.ts";
@@ -22,9 +23,7 @@ const PEAK_DECAY = 0.9;
 const majoritySyncMs = (state: ServerState, leader: Leader, nowMs: number): number =>
   // `quorumProgress` finds the highest value that a majority reaches, so the times are negated.
   -quorumProgress(state, leader, Number.NEGATIVE_INFINITY, (progress) =>
-    nowMs - progress.answeredMs > state.timing.electionTimeoutMaxMs
-      ? Number.NEGATIVE_INFINITY
-      : -reportedSyncMs(progress),
+    isResponsive(state, progress, nowMs) ? -reportedSyncMs(progress) : Number.NEGATIVE_INFINITY,
   );
 
 /** Compares a sync that the leader has just completed with those of the others. */

@@ -1,9 +1,12 @@
 /**
- * The order in which followers campaign when their leader is gone, so that they do not all request votes at once. The
- * leader names the first one, its successor, in each heartbeat; the others follow by id. The order only avoids split
- * votes. No vote is granted because of it.
+ * Decides who should lead next: which voters are fit to lead, and which one is the leader's successor.
+ *
+ * The leader names its successor in each heartbeat. When the leader is gone, the successor campaigns first and the
+ * others follow by id, so that they do not all request votes at once. The order only avoids split votes. No vote is
+ * granted because of it.
  */
 
+import { answersPromptly, contactOf } from "../contact.ts";
 import type { Progress } from "../progress.ts";
 import { configurationIn, type Follower, type Leader, progressOf, type ServerState } from "../state.ts";
 import type { NodeId } from "../types.ts";
@@ -19,46 +22,60 @@ export function placeInSuccession(state: ServerState, { leader, successor }: Fol
   return before.filter((voter) => voter.id !== successor).length + (successor === null ? 0 : 1);
 }
 
+/** What can keep a voter that answers promptly from leading well. A higher value is worse. */
+const OBSTACLES = { none: 0, replaying: 1, neverAnswered: 2, fullDisk: 3 } as const;
+
+/** Returns the worst obstacle of a voter. */
+function obstacleOf(state: ServerState, progress: Progress, nowMs: number): number {
+  if (!hasSpace(state, progress, nowMs)) return OBSTACLES.fullDisk;
+  // A voter that is down reports no trouble, so it would otherwise look better than one that is up.
+  if (!contactOf(progress).hasAnswered) return OBSTACLES.neverAnswered;
+  return canServe(progress) ? OBSTACLES.none : OBSTACLES.replaying;
+}
+
+/** Returns the other voters that answer promptly. No other server is ever chosen as the next leader. */
+function promptVoters(state: ServerState, leader: Leader, nowMs: number): Progress[] {
+  const prompt: Progress[] = [];
+  for (const voter of configurationIn(state).voters) {
+    const progress = progressOf(leader, voter);
+    if (progress !== undefined && answersPromptly(state, progress, nowMs)) prompt.push(progress);
+  }
+  return prompt;
+}
+
+/** Returns the voters that are fit to lead. A leader that is free to stay offers leadership only to these. */
+export const fitVoters = (state: ServerState, leader: Leader, nowMs: number): Progress[] =>
+  promptVoters(state, leader, nowMs).filter((progress) => obstacleOf(state, progress, nowMs) === OBSTACLES.none);
+
 /**
- * Returns the successor: the best choice among the voters that responded within an election timeout. The first one wins
- * a tie.
+ * Returns the successor, which leads if this leader cannot stay. It is the best voter that answers promptly, even if
+ * none is fit. The first one wins a tie.
  */
 export function successorOf(state: ServerState, leader: Leader, nowMs: number): NodeId | null {
   let successor: Progress | null = null;
-  for (const voter of configurationIn(state).voters) {
-    const progress = progressOf(leader, voter);
-    if (progress === undefined || nowMs - progress.answeredMs >= state.timing.electionTimeoutMinMs) continue;
+  for (const progress of promptVoters(state, leader, nowMs))
     if (successor === null || isBetterSuccessor(state, progress, successor, nowMs)) successor = progress;
-  }
   return successor?.member.id ?? null;
 }
 
-/** Just after an election nobody has responded yet, but the servers that voted for this leader start in stream mode. */
-const wasHeard = ({ answeredRound, matchIndex, mode }: Progress): boolean =>
-  answeredRound > 0 || matchIndex > 0 || mode === "stream";
-
 /**
  * Compares two voters. In order of importance, the better successor:
- * 1. has space on its disk;
- * 2. has shown in this term that it is up. A voter that is down reports no trouble, and would win the next two points;
- * 3. is not replaying its log;
- * 4. has a much faster disk;
- * 5. has all committed entries;
- * 6. responded more recently, since the other voter may be down;
- * 7. is in stream mode;
- * 8. has the higher priority.
+ * 1. has the lesser obstacle;
+ * 2. has a much faster disk;
+ * 3. has all committed entries;
+ * 4. responded more recently, since the other voter may be down;
+ * 5. is in stream mode, so it also receives the newest entries;
+ * 6. has the higher priority.
  */
 function isBetterSuccessor(state: ServerState, one: Progress, other: Progress, nowMs: number): boolean {
   const isCaughtUp = ({ matchIndex }: Progress): number => (matchIndex >= state.commitIndex ? 1 : 0);
   const isStreamedTo = ({ mode }: Progress): number => (mode === "stream" ? 1 : 0);
   const isSlower = (a: Progress, b: Progress): number => Number(isMuchSlower(reportedSyncMs(a), reportedSyncMs(b)));
   const advantage =
-    Number(hasSpace(state, one, nowMs)) - Number(hasSpace(state, other, nowMs)) ||
-    Number(wasHeard(one)) - Number(wasHeard(other)) ||
-    Number(canServe(one)) - Number(canServe(other)) ||
+    obstacleOf(state, other, nowMs) - obstacleOf(state, one, nowMs) ||
     isSlower(other, one) - isSlower(one, other) ||
     isCaughtUp(one) - isCaughtUp(other) ||
-    one.answeredMs - other.answeredMs ||
+    contactOf(one).silentSinceMs - contactOf(other).silentSinceMs ||
     isStreamedTo(one) - isStreamedTo(other) ||
     one.priority - other.priority;
   return advantage > 0;

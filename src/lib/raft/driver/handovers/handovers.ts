@@ -7,6 +7,7 @@
  */
 
 import { GraftError } from "../../../errors.ts";
+import { answersPromptly } from "../../core/contact.ts";
 import type { Answer } from "../../core/effect.ts";
 import type { Event, MemberChange } from "../../core/event.ts";
 import { canServe } from "../../core/extensions/apply-lag.ts";
@@ -231,7 +232,8 @@ export class Handovers implements DepartureHost {
     const timeoutMs = state.timing.electionTimeoutMinMs;
     const isDecided = (): boolean => {
       if (state.role.name !== "leader") return true;
-      return clock.nowMs() - (state.role.progress.get(to)?.answeredMs ?? Number.NEGATIVE_INFINITY) < timeoutMs;
+      const target = state.role.progress.get(to);
+      return target !== undefined && answersPromptly(state, target, clock.nowMs());
     };
     if (!(await pollUntil(clock, clock.nowMs() + timeoutMs, isDecided))) throw notTakenOver(to, timeoutMs);
   }

@@ -4,9 +4,10 @@
  */
 
 import { GraftError } from "../../../errors.ts";
+import { contactOf, downAfterMs, isDown, silentMs } from "../../core/contact.ts";
 import type { MemberChange } from "../../core/event.ts";
 import { ownSyncMs } from "../../core/extensions/sync-time.ts";
-import { downAfterMs, idOf } from "../../core/membership.ts";
+import { idOf } from "../../core/membership.ts";
 import { majority } from "../../core/quorum.ts";
 import { configurationIn, type Leader, type ServerState } from "../../core/state.ts";
 import type { Index, NodeId } from "../../core/types.ts";
@@ -105,15 +106,15 @@ export class RemainingVoters {
   #isSilent(id: NodeId): boolean {
     const { state, clock } = this.#deps;
     const progress = this.#leader.progress.get(id);
-    return progress !== undefined && clock.nowMs() - progress.answeredMs > downAfterMs(state);
+    return progress !== undefined && isDown(state, progress, clock.nowMs());
   }
 
   #mayBeStoringTerm(id: NodeId): boolean {
     const { state, clock } = this.#deps;
-    const { progress, electedAtMs } = this.#leader;
+    const progress = this.#leader.progress.get(id);
+    if (progress === undefined || contactOf(progress).hasAnswered) return false;
     const nowMs = clock.nowMs();
-    const allowedMs = downAfterMs(state) + FIRST_ANSWER_MS + 2 * ownSyncMs(state, nowMs);
-    return progress.get(id)?.answeredMs === electedAtMs && nowMs - electedAtMs <= allowedMs;
+    return silentMs(progress, nowMs) <= downAfterMs(state) + FIRST_ANSWER_MS + 2 * ownSyncMs(state, nowMs);
   }
 
   /** A voter is catching up if it has stored something in the second half of the wait. */

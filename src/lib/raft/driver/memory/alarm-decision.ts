@@ -6,6 +6,7 @@
  * is short of memory, so the leader waits for its report. The wait is limited, because a cluster must accept
  * writes with a minority down.
  */
+import { isResponsive } from "../../core/contact.ts";
 import { isVoter } from "../../core/quorum.ts";
 import { configurationIn, type Leader, type ServerState } from "../../core/state.ts";
 import type { NodeId } from "../../core/types.ts";
@@ -53,16 +54,16 @@ export class AlarmDecision {
   }
 
   #reports(ownPercent: number, nowMs: number): Report[] {
-    const { self, timing } = this.#state;
     const configuration = configurationIn(this.#state);
     const followers = [...this.leader.progress.values()].filter(({ member }) => isVoter(configuration, member));
     return [
-      { id: self.id, percent: ownPercent, isComplete: true },
-      ...followers.map(({ member: { id }, status, answeredMs }) =>
-        status === undefined || nowMs - answeredMs > timing.electionTimeoutMaxMs
-          ? { id, percent: 0, isComplete: false }
-          : { id, percent: status.memoryPercent ?? 0, isComplete: !status.isReplaying },
-      ),
+      { id: this.#state.self.id, percent: ownPercent, isComplete: true },
+      ...followers.map((progress) => {
+        const { member, status } = progress;
+        return status !== undefined && isResponsive(this.#state, progress, nowMs)
+          ? { id: member.id, percent: status.memoryPercent ?? 0, isComplete: !status.isReplaying }
+          : { id: member.id, percent: 0, isComplete: false };
+      }),
     ];
   }
 }

@@ -12,6 +12,7 @@
  * The log after the latest snapshot is in memory too, and refused writes add to it. So a node that is short of memory
  * takes snapshots early, and during an alarm the leader admits large commands no faster than snapshots remove them.
  */
+import { isResponsive } from "../../core/contact.ts";
 import { enabledFeatureLevel } from "../../core/extensions/feature-level.ts";
 import type { ServerState } from "../../core/state.ts";
 import { FEATURE_LEVEL_FLOOR, type NodeId } from "../../core/types.ts";
@@ -154,10 +155,10 @@ export class MemoryGuard {
 
   /** A new snapshot would make the follower start over. */
   #isSendingSnapshot(nowMs: number): boolean {
-    const { role, timing } = this.#deps.state;
-    if (role.name !== "leader") return false;
-    return [...role.progress.values()].some(
-      ({ mode, answeredMs }) => mode === "snapshot" && nowMs - answeredMs < timing.electionTimeoutMaxMs,
+    const { state } = this.#deps;
+    if (state.role.name !== "leader") return false;
+    return [...state.role.progress.values()].some(
+      (progress) => progress.mode === "snapshot" && isResponsive(state, progress, nowMs),
     );
   }
 

@@ -2,6 +2,7 @@
  * Estimates how long the commit of an empty entry would take now, from the round trips and the
  * syncs of the best majority.
  */
+import { isResponsive } from "../../core/contact.ts";
 import { ownSyncMs } from "../../core/extensions/sync-time.ts";
 import type { Progress } from "../../core/progress.ts";
 import { quorumProgress, type ServerState } from "../../core/state.ts";
@@ -13,9 +14,9 @@ import { quorumProgress, type ServerState } from "../../core/state.ts";
 export function commitLatencyMs(state: ServerState, nowMs: number): number {
   const ownMs = ownSyncMs(state, nowMs);
   if (state.role.name !== "leader") return ownMs;
-  const latencyOf = ({ answeredMs, window, status }: Progress): number =>
-    nowMs - answeredMs > state.timing.electionTimeoutMaxMs
-      ? Number.POSITIVE_INFINITY
-      : (window.baseRoundTripMs ?? 0) + (status?.syncMs ?? ownMs);
+  const latencyOf = (progress: Progress): number =>
+    isResponsive(state, progress, nowMs)
+      ? (progress.window.baseRoundTripMs ?? 0) + (progress.status?.syncMs ?? ownMs)
+      : Number.POSITIVE_INFINITY;
   return -quorumProgress(state, state.role, -ownMs, (progress) => -latencyOf(progress));
 }
