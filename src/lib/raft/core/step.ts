@@ -34,7 +34,7 @@ import { campaign, countOwnVote, countPreVote, countVote, handleFollowerTimeout,
 import type { Cause, Effect } from "./effect.ts";
 import type { Event } from "./event.ts";
 import { measureApplyLag } from "./extensions/apply-lag.ts";
-import { connectionEnded, peerGone } from "./extensions/hint.ts";
+import { connectionEnded, dropsTerm, peerGone } from "./extensions/hint.ts";
 import { initializeLastAck, isEarly, suspended } from "./extensions/lease.ts";
 import { acceptWaiver } from "./extensions/lease-waiver.ts";
 import { currentPriority } from "./extensions/priority-suspension.ts";
@@ -248,6 +248,7 @@ function receive(turn: Turn, message: Message): void {
   if (message.body.type === "preVoteResponse" && message.term <= state.term)
     return countPreVote(turn, message, message.body);
   if (message.term < state.term) return refuseOldTerm(turn, message);
+  if (dropsTerm(state, message.term, turn.nowMs)) return;
   if (message.term > state.term) {
     if (message.body.type === "voteRequest" && isDisruptive(state, message.body, turn.nowMs))
       return ignoreCandidate(turn);

@@ -204,9 +204,9 @@ describe("a notice from NATS that a server is gone", () => {
     expect(causes(ended(state, 1052, "S/2"))).toEqual(["leaderGone"]);
   });
 
-  test("is forgotten by a follower when a later heartbeat shows that the leader is alive", () => {
+  test("is forgotten by a follower if it came from a probe, and a later heartbeat shows that the leader is alive", () => {
     const state = follower({ id: "n3", successor: "n2" });
-    ended(state, 1001);
+    gone(state, 1001);
     receiveHeartbeat(state, 1002, "n2");
     expect(answersOf(preVoteFromN3(follower({ id: "n2", successor: "n2" }), 1002, false))).toEqual([false]);
     expect(state.role).toMatchObject({ name: "follower", isLeaderGone: false });
@@ -219,6 +219,53 @@ describe("a notice from NATS that a server is gone", () => {
     const cut = follower({ successor: "n2" });
     step(cut, { type: "disconnected" }, 1001);
     expect([...ended(cut, 1002), ...gone(cut, 1002)]).toEqual([]);
+  });
+});
+
+describe("a follower that has learned that its leader's connection has ended", () => {
+  const NO_LOG = { index: 0, term: 0 };
+  const END_MS = 1001 + DEFAULT_TIMING.electionTimeoutMinMs;
+  const LATE_ENTRY = { type: "appendEntries", prev: NO_LOG, entries: logOf(3), commitIndex: 0 } as const;
+  const receive = (state: ServerState, id: string, body: Body, term: number, atMs: number): Effect[] =>
+    step(state, { type: "receive", message: from(id, body, term) }, atMs);
+  const hinted = (): ServerState => {
+    const state = follower({ id: "n3", successor: "n2" });
+    ended(state, 1001);
+    return state;
+  };
+
+  test.each([
+    ["while it waits for its turn", "follower", 1002],
+    ["during its own PreVote", "preCandidate", 1001 + STEP_MS],
+  ])("drops the leader's late messages %s, and then votes for the successor", (_, role, atMs) => {
+    const state = hinted();
+    step(state, { type: "wake" }, atMs);
+    expect(state.role.name).toBe(role);
+    expect([...receive(state, "n1", LATE_ENTRY, 3, atMs), ...receiveHeartbeat(state, atMs, "n2")]).toEqual([]);
+    const effects = receive(state, "n2", { type: "voteRequest", last: NO_LOG, transfer: false }, 4, atMs);
+    expect(held(effects)).toMatchObject([{ body: { type: "voteResponse", granted: true } }]);
+  });
+
+  test("drops them also if a probe had told it of the crash before", () => {
+    const state = follower({ id: "n3", successor: "n2" });
+    gone(state, 1001);
+    ended(state, 1002);
+    expect(receive(state, "n1", LATE_ENTRY, 3, 1003)).toEqual([]);
+  });
+
+  test("follows a leader that is still alive again after the shortest election timeout, even if the report was repeated", () => {
+    const state = hinted();
+    ended(state, 1005);
+    expect(receiveHeartbeat(state, END_MS - 1, "n2")).toEqual([]);
+    expect(sentMessages(receiveHeartbeat(state, END_MS, "n2"))).toMatchObject([{ body: { type: "heartbeatAck" } }]);
+    expect(state.role).toMatchObject({ name: "follower", leader: { id: "n1" }, isLeaderGone: false });
+  });
+
+  test("follows the next leader at once, and then tells the old one of the new term", () => {
+    const state = hinted();
+    receive(state, "n2", { type: "heartbeat", round: 1, commitIndex: 0 }, 4, 1002);
+    expect(state.role).toMatchObject({ name: "follower", leader: { id: "n2" } });
+    expect(held(receiveHeartbeat(state, 1003))).toMatchObject([{ to: "n1", term: 4 }]);
   });
 });
 

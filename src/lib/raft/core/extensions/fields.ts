@@ -13,6 +13,8 @@ export interface ServerExtensions {
   lastAckAtMs: number;
   /** A term that this server led and has left, at a time when all leases up to that term had ended. */
   leasesEndedInTerm?: Term;
+  /** The latest term whose leader's connection has ended. Its messages are dropped until `untilMs` (`hint.ts`). */
+  droppedTerm?: { readonly term: Term; readonly untilMs: number };
   /** The lease in the last `setLease` effect. */
   lease: Lease | null;
   readonly priority: number;
@@ -58,7 +60,7 @@ export interface ApplyLag {
 export interface FollowerExtensions {
   /** When to probe the leader, unless a message from the leader arrives first. */
   probeAtMs: number;
-  /** A hint says that the leader is gone, and no message from the leader has arrived since. */
+  /** A hint says that the leader is gone, and no message from the leader was accepted since. */
   isLeaderGone: boolean;
   /**
    * The successor and the NATS connection that the leader named in its last heartbeat; null and "" if it named none.
