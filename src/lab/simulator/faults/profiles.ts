@@ -40,6 +40,7 @@ export const PROFILES: Readonly<Record<string, Profile>> = {
     "close",
     "strickenAfterWords",
     "brokenElection",
+    "busyRoutes",
     "failingSync",
     "rollback",
   ),
@@ -52,6 +53,7 @@ export const PROFILES: Readonly<Record<string, Profile>> = {
     "blackHole",
     "clog",
     "falseHint",
+    "busyRoutes",
     "brokerRestart",
   ),
   disks: about(

@@ -88,6 +88,34 @@ export function faultSequences(tools: FaultTools): FaultTable {
   }
 
   /**
+   * Delays the leader's messages to each node, like a backlog on the routes between NATS servers, and then ends its
+   * connection. The disconnect event has a route of its own, so it overtakes the last messages.
+   */
+  function busyRoutes(leader: SimulatedNode): string {
+    const backlogMs = timing.electionTimeoutMinMs * rng.scaled(0.02, 1.5);
+    const forMs = backlogMs * rng.between(0.5, 2);
+    const routes = tools.othersThan(leader).map(({ id }): LinkRule => {
+      const delayMs = backlogMs * rng.between(0.5, 1);
+      return {
+        from: leader.id,
+        to: id,
+        loss: 0,
+        duplication: 0,
+        reordering: 1,
+        reorderMinMs: delayMs,
+        reorderMs: delayMs,
+      };
+    });
+    tools.applyRules(routes, forMs);
+    flood(leader, forMs);
+    tools.later(forMs, () => {
+      if (rng.chance(0.7)) leader.die("kill");
+      else leader.link?.lose(rng.scaled(0.1, backlogMs), tools.durationMs());
+    });
+    return `of ${leader.id} by up to ${backlogMs.toFixed(0)} ms`;
+  }
+
+  /**
    * Pauses the leader long enough to be replaced. It resumes cut off from the other nodes, with the client requests
    * that queued up meanwhile.
    */
@@ -197,6 +225,7 @@ export function faultSequences(tools: FaultTools): FaultTable {
     strickenAfterWords: tools.onVictim(faultAfterMessage),
     brokenElection: onLeader(brokenElection),
     isolatedLeader: onLeader(isolatedLeader),
+    busyRoutes: onLeader(busyRoutes),
     comatoseLeader: onLeader(comatoseLeader),
     sleepingLeader: onLeader(sleepingLeader),
     favourite: onLeader(favourite),

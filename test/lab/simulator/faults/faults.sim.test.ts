@@ -1,9 +1,10 @@
 /** The simulator's faults: how often each kind is drawn, and the effects of some kinds. */
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { Rng } from "../../../../src/lab/rng.ts";
 import { cutLink, LATENCIES, LinkConditions } from "../../../../src/lab/simulator/environment/link-conditions.ts";
 import { drawWeights, PROFILES, pickWeighted } from "../../../../src/lab/simulator/faults/profiles.ts";
 import { simulate } from "../../../../src/lab/simulator/search/run.ts";
+import * as hints from "../../../../src/lib/raft/core/extensions/hint.ts";
 
 const KINDS = ["kill", "partition", "suspend", "slowDisk", "transfer", "storm"];
 
@@ -53,6 +54,23 @@ test("a link that drops large frames passes small ones, and all frames in the ot
     conditions.copies("a", "b", 201),
     conditions.copies("b", "a", 201),
   ]).toEqual([[{ extraMs: null }], [], [{ extraMs: null }]]);
+});
+
+test("busy routes alone make a follower get its leader's messages after the disconnect event", async () => {
+  const dropsTerm = vi.spyOn(hints, "dropsTerm");
+  onTestFinished(() => dropsTerm.mockRestore());
+  const idle = { isSelfFormed: false, workloads: [], episodes: [], drills: [], strayId: null, faultMs: 3_000 };
+  let hasDropped = false;
+  for (let seed = 1; seed <= 40 && !hasDropped; seed++) {
+    const options = { seed, nodes: 3, profile: "crashes" };
+    let plan = [];
+    const onPlan = (drawn) => (plan = drawn.slice(0, 5).map((fault) => ({ ...fault, kind: "busyRoutes" })));
+    await simulate({ ...options, onPlan }, idle);
+    dropsTerm.mockClear();
+    expect((await simulate({ ...options, plan }, idle)).violations).toEqual([]);
+    hasDropped = dropsTerm.mock.results.some(({ value }) => value);
+  }
+  expect(hasDropped).toBe(true);
 });
 
 test("a node with a flipped bit in its log may refuse to start, and then gets a new disk", {
