@@ -8,7 +8,7 @@
 
 import type { Cause } from "./effect.ts";
 import { successorOf } from "./extensions/succession.ts";
-import { HUNG_SYNC_MS, ownSyncMs, reportedSyncMs } from "./extensions/sync-time.ts";
+import { HUNG_SYNC_MS, majoritySyncMs, ownSyncMs, reportedSyncMs } from "./extensions/sync-time.ts";
 import { becomeFollower } from "./follower.ts";
 import { lastPosition } from "./log.ts";
 import { memberOf } from "./quorum.ts";
@@ -38,13 +38,17 @@ export function transferLeadership(turn: Turn, requestId: number, to: NodeId | n
 const CATCH_UP_SYNCS = 3;
 
 /**
- * Returns how long a transfer may take. Commands wait meanwhile, so a slow target gets more than an election timeout
- * only if the leader's disk is as slow.
+ * Returns how long a transfer may take: the time that the target needs for its syncs, and at least the shortest
+ * election timeout. Commands wait meanwhile, so a slow target gets more than the longest election timeout only if a
+ * majority is as slow. Every command then waits for such syncs anyway.
  */
 export function transferTimeoutMs(state: ServerState, leader: Leader, to: NodeId | null, nowMs: number): number {
   const target = leader.progress.get(to ?? successorOf(state, leader, nowMs) ?? "");
-  const syncMs = target === undefined ? 0 : Math.min(reportedSyncMs(target), ownSyncMs(state, nowMs));
-  return Math.max(state.timing.electionTimeoutMinMs, CATCH_UP_SYNCS * Math.min(syncMs, HUNG_SYNC_MS));
+  const { electionTimeoutMinMs, electionTimeoutMaxMs } = state.timing;
+  const neededMs = target === undefined ? 0 : CATCH_UP_SYNCS * Math.min(reportedSyncMs(target), HUNG_SYNC_MS);
+  const majorityMs = majoritySyncMs(state, leader, ownSyncMs(state, nowMs), nowMs);
+  const allowedMs = Math.max(electionTimeoutMaxMs, CATCH_UP_SYNCS * majorityMs);
+  return Math.max(electionTimeoutMinMs, Math.min(neededMs, allowedMs));
 }
 
 export const newTransfer = (state: ServerState, leader: Leader, to: NodeId, nowMs: number): Transfer => ({

@@ -60,6 +60,24 @@ describe("thesis 3.10, leadership transfer: the leader", () => {
     expect(state.role).toMatchObject({ name: "leader", transfer: null });
   });
 
+  test.each([
+    [0, 0, 500],
+    [280, 0, 840],
+    [2_000, 0, 1_000],
+    [2_000, 600, 1_800],
+    [2_000, 5_000, 6_000],
+    [2_000, "unknown", 6_000],
+    [60_000, 60_000, 75_000],
+  ])("gives a successor with syncs of %s ms, beside a follower whose syncs are %s, %s ms", (ofB, ofC, limitMs) => {
+    const { state, nowMs } = leader();
+    const ack = heartbeatAck(1);
+    const report = (from, syncMs) => receiveFrom(state, from, 1, { ...ack, status: { ...ack.status, syncMs } }, nowMs);
+    report(b, ofB);
+    if (ofC !== "unknown") report(c, ofC);
+    handOver(state, "b", nowMs);
+    expect(state.role.transfer.deadlineMs - nowMs).toBeCloseTo(limitMs);
+  });
+
   test("sends TimeoutNow only once the successor has the whole log", () => {
     const { state, nowMs } = leader();
     expect(sentMessages(handOver(state, "c", nowMs))).toEqual([]);

@@ -203,6 +203,36 @@ describe("a leader whose disk is much slower than the others", () => {
   });
 });
 
+describe("a leader with a fast disk, under load,", () => {
+  test.each([[[1, 280, 280]], [[1, 1, 280]], [[1, 2_000, 2_000]], [[1, 1, 2_000, 2_000, 2_000]]])(
+    "hands over to the slow n3 at any point of its sync, if the syncs take %j ms",
+    async (times) => {
+      for (const share of [0, 1 / 3, 2 / 3]) {
+        const { syncMs, load, leaders, nodes, clock } = await running(times.length);
+        syncMs.splice(0, times.length, ...times);
+        load((2 + share) * times[2]);
+        // This entry misses the sync that is running, so n3 needs a second one.
+        nodes[0].driver.request({ type: "propose", clientId: 0, sequence: 0, command: utf8("a") }, () => {});
+        clock.settle();
+        const done = nodes[0].driver.transferLeadership("n3");
+        load(5 * times[2]);
+        await done;
+        expect(leaders()).toEqual(["n1", "n3"]);
+      }
+    },
+  );
+
+  test("holds up the writes of a fast majority for no more than the longest election timeout", async () => {
+    const { syncMs, load, leaders, nodes } = await running();
+    syncMs[2] = 5_000;
+    load(6_000);
+    const done = nodes[0].driver.transferLeadership("n3");
+    load(1_100);
+    expect([load(1_000).writes.length, leaders()]).toEqual([10, ["n1"]]);
+    await expect(done).rejects.toMatchObject({ code: "TIMED_OUT", values: { timeoutMs: 1_000 } });
+  });
+});
+
 test("a leader that was just elected hands over to a node with a slow disk, and not to its silent predecessor", async () => {
   const { rig, syncMs, clock, leader, leaders } = await running(5);
   syncMs.fill(120);

@@ -7,10 +7,9 @@
  *   There is no hurry, because the followers' syncs commit the entries meanwhile.
  * - A *full* disk confirms no write either. It counts as hanging only if a majority has space (`full-disks.ts`).
  */
-import { isResponsive } from "../contact.ts";
-import { type Leader, quorumProgress, type ServerState } from "../state.ts";
+import type { Leader, ServerState } from "../state.ts";
 import { majorityHasSpace } from "./full-disks.ts";
-import { diskIsStalled, isMuchSlower, pendingSyncMs, reportedSyncMs } from "./sync-time.ts";
+import { diskIsStalled, isMuchSlower, majoritySyncMs, pendingSyncMs } from "./sync-time.ts";
 
 /** Cloud volumes have spikes, so a hand-over needs this many slow syncs in a row, over at least this time. */
 const OUTPACED_SYNCS_MIN = 3;
@@ -20,17 +19,14 @@ const OUTPACED_MS_MIN = 3_000;
 const PEAK_DECAY = 0.9;
 
 /** Returns the sync time that a majority without the leader achieves, or Infinity if no such majority responds. */
-const majoritySyncMs = (state: ServerState, leader: Leader, nowMs: number): number =>
-  // `quorumProgress` finds the highest value that a majority reaches, so the times are negated.
-  -quorumProgress(state, leader, Number.NEGATIVE_INFINITY, (progress) =>
-    isResponsive(state, progress, nowMs) ? -reportedSyncMs(progress) : Number.NEGATIVE_INFINITY,
-  );
+const othersSyncMs = (state: ServerState, leader: Leader, nowMs: number): number =>
+  majoritySyncMs(state, leader, Number.POSITIVE_INFINITY, nowMs);
 
 /** Compares a sync that the leader has just completed with those of the others. */
 export function compareSync(state: ServerState, leader: Leader, syncMs: number, nowMs: number): void {
   leader.syncs ??= { peakMs: 0, outpacedCount: 0, outpacedMs: 0 };
   const { syncs } = leader;
-  const wasOutpaced = isMuchSlower(syncMs, 0) && isMuchSlower(syncMs, majoritySyncMs(state, leader, nowMs));
+  const wasOutpaced = isMuchSlower(syncMs, 0) && isMuchSlower(syncMs, othersSyncMs(state, leader, nowMs));
   syncs.peakMs = Math.max(syncMs, PEAK_DECAY * syncs.peakMs);
   syncs.outpacedCount = wasOutpaced ? syncs.outpacedCount + 1 : 0;
   syncs.outpacedMs = wasOutpaced ? syncs.outpacedMs + syncMs : 0;
@@ -47,5 +43,5 @@ export function leaderDiskHangs(state: ServerState, leader: Leader, nowMs: numbe
   if (!diskIsStalled(state, nowMs)) return false;
   if (state.disk.isFull === true && !majorityHasSpace(state, leader, nowMs)) return false;
   const pendingMs = pendingSyncMs(state, nowMs);
-  return pendingMs > 2 * (leader.syncs?.peakMs ?? 0) && isMuchSlower(pendingMs, majoritySyncMs(state, leader, nowMs));
+  return pendingMs > 2 * (leader.syncs?.peakMs ?? 0) && isMuchSlower(pendingMs, othersSyncMs(state, leader, nowMs));
 }

@@ -2,8 +2,10 @@
  * Measures how long this server's disk takes for a sync. Followers report the time with their heartbeat
  * acknowledgements, so a leader can compare its disk with theirs (`slow-leader.ts`). Safety never depends on it.
  */
+
+import { contactOf, isResponsive } from "../contact.ts";
 import type { Progress } from "../progress.ts";
-import type { ServerState } from "../state.ts";
+import { type Leader, quorumProgress, type ServerState } from "../state.ts";
 
 /** No disk counts as slow below this time, which scheduling and garbage collection can take too. */
 export const SLOW_SYNC_MS = 100;
@@ -36,6 +38,18 @@ export function ownSyncMs(state: ServerState, nowMs: number): number {
 
 /** A member that has not reported counts as fast. */
 export const reportedSyncMs = ({ status }: Progress): number => status?.syncMs ?? 0;
+
+/**
+ * Returns the sync time of the fastest majority, if the leader's syncs take `ownMs`. Only followers that answer count,
+ * so the result is Infinity if they are too few.
+ */
+export const majoritySyncMs = (state: ServerState, leader: Leader, ownMs: number, nowMs: number): number =>
+  // `quorumProgress` finds the highest value that a majority reaches, so the times are negated.
+  -quorumProgress(state, leader, -ownMs, (progress) =>
+    contactOf(progress).hasAnswered && isResponsive(state, progress, nowMs)
+      ? -reportedSyncMs(progress)
+      : Number.NEGATIVE_INFINITY,
+  );
 
 /**
  * Call this before the confirmation of `writeId` changes the state. Returns the duration of the sync, or null if the
