@@ -18,6 +18,7 @@ function serveLines(broker: Broker, first: LineFaults, port: MessagePort): void 
   const emit = (message: LineMessage): void => port.postMessage(message);
   broker.setFaults(first);
   broker.onName = (name) => emit({ type: "connected", name });
+  broker.onBroken = (line) => emit({ type: "broken", line });
   port.on("message", (faults: LineFaults) => {
     broker.setFaults(faults);
     emit({ type: "faultsSet" });

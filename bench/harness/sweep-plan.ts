@@ -1,7 +1,7 @@
 /**
  * Expands the lists of a command line into the settings that a sweep measures, and sets aside those that cannot work.
  */
-import { namesPairs } from "../../src/cli/args/site-flags.ts";
+import { namesPairs } from "../../src/cli/args/flags.ts";
 import { UsageError, type UsageProblem, usageError } from "../../src/cli/args/usage.ts";
 import { toHalfWidth } from "../../src/lib/platform/full-width.ts";
 import { benchText } from "./messages.ts";

@@ -457,6 +457,7 @@ export const PUBLIC_API = {
     delay: [number(1), lifetime, lifetime],
     reorder: [number(1), lifetime, lifetime],
     block: [tolerating(only("Heartbeat"), "null"), lifetime, faultOptions],
+    hold: [tolerating(only("Heartbeat"), "null"), lifetime, faultOptions],
   },
   ClusterNode: {
     ...NODE,
@@ -488,7 +489,7 @@ export const PUBLIC_API = {
     delay: [number(1), tolerating(faultOptions, "number")],
     pause: [tolerating(duration, "object", "bareObject")],
     expire: [],
-    failNextWrite: [strict({ executed: flag(true) })],
+    failNextWrite: [strict({ executed: flag(true), key: absent(text()) })],
   },
   ClusterSite: { access: [], isolate: [tolerating(duration, "object", "bareObject")] },
   BrokerFaults: { stop: [lifetime, faultOptions], pause: [lifetime, faultOptions], restart: [lifetime] },

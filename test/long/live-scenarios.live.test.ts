@@ -48,5 +48,7 @@ for (const { name, text } of LIVE_SCENARIOS.filter(({ name }) => name !== LEADER
     const scenario = steadyScenario(parseScenario(text));
     const endTurn = await turnToStart();
     const options = { nats: null, broker: "nats-server", seed: SEED, onStatement: endTurn } as const;
-    expect(await playLive(scenario, options).finally(endTurn)).toMatchObject({ failure: null, warnings: [] });
+    const powerLosses = scenario.statements.filter((statement) => /\bpower loss\b/.test(statement.text));
+    const warnings = powerLosses.map(({ line }) => ({ line, type: "onlyCrash" }));
+    expect(await playLive(scenario, options).finally(endTurn)).toMatchObject({ failure: null, warnings });
   });

@@ -12,9 +12,10 @@ const files = readdirSync(FOLDER)
 
 const firstOfManual = /^```\n([\s\S]*?)^```$/m.exec(readFileSync(MANUAL, "utf8"))?.[1] ?? "";
 
+/** The files with `hold` stage an exact order of events, which only virtual time can repeat. */
 export const LIVE_SCENARIOS = [
   { name: "from-docs.scenario", text: firstOfManual },
-  ...files.filter(({ text }) => parseScenario(text).simulatorOnly === null),
+  ...files.filter(({ text }) => parseScenario(text).simulatorOnly === null && !/^(try )?hold /m.test(text)),
 ];
 
 /**

@@ -4,7 +4,7 @@
  *
  * Node's `parseArgs` only splits the arguments into tokens. Its strict mode is off, because its errors are English text
  * and ours must be translatable. `--help`, and then `--version`, take precedence over any mistake. If an option is
- * repeated, the last value is used.
+ * repeated, the last value is used, except where `repeatedValue` joins them.
  */
 import { parseArgs } from "node:util";
 import { environmentLanguage, type Language } from "../../i18n/language.ts";
@@ -15,7 +15,7 @@ import { DEFAULT_TIMING, type Timing, timingProblem } from "../../lib/raft/core/
 import { isShortVersionOption, normalizeArguments } from "./command-line.ts";
 import { parseTimeoutRange, parseWaitMs, parseWholeNumber } from "./duration.ts";
 import type { EnvVars } from "./env-vars.ts";
-import { FLAGS, type Flag, optionKindOf, switchFlag } from "./flags.ts";
+import { FLAGS, type Flag, optionKindOf, repeatedValue, switchFlag } from "./flags.ts";
 import { GivenValues, isSwitchedOn } from "./given-values.ts";
 import { parseNatsUrls } from "./nats-url.ts";
 import { UsageError, type UsageProblem } from "./usage.ts";
@@ -142,7 +142,8 @@ export function typedValues(
     if (token.kind === "positional") onPositional(token.value);
     if (token.kind === "option") {
       const [name, value] = checkedOption(token, args[token.index] ?? token.rawName, flags);
-      given.set(name, value);
+      const earlier = given.get(name);
+      given.set(name, earlier === undefined ? value : repeatedValue(name, earlier, value));
     }
   }
   return given;

@@ -6,6 +6,7 @@
 import type { Text } from "../../i18n/messages.ts";
 import { CLUSTER_SIZE_MAX } from "../../lib/node/options.ts";
 import { LOG_LEVELS } from "../../lib/node/worker/protocol.ts";
+import { toHalfWidth } from "../../lib/platform/full-width.ts";
 import { DEFAULT_TIMING, FEATURE_LEVEL_MAX } from "../../lib/raft/core/types.ts";
 import type { OptionKind } from "./command-line.ts";
 import { NATS_FLAGS } from "./nats-flags.ts";
@@ -91,6 +92,15 @@ const SYNTAX_VALUES = ["N", "TIME", "MIN-MAX", "PORT", "HOST:PORT", "LEVEL", "RE
 export function optionKindOf({ value }: Flag): OptionKind {
   if (value === null) return "switch";
   return SYNTAX_VALUES.includes(value.replace(",...", "")) || value.includes("|") ? "syntax" : "text";
+}
+
+/** Returns whether a value of `--rtt` gives the round trips of pairs of sites. */
+export const namesPairs = (rtt: string): boolean => toHalfWidth(rtt).includes("=");
+
+/** Returns the value of a flag that is repeated. Sites and their pairs are joined, and any other value is replaced. */
+export function repeatedValue(name: string, earlier: string, later: string): string {
+  const isJoined = name === "sites" || (name === "rtt" && namesPairs(earlier) && namesPairs(later));
+  return isJoined ? `${earlier},${later}` : later;
 }
 
 type FlagDetails = Pick<Flag, "help" | "allowed" | "variable" | "synonyms">;

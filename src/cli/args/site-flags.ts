@@ -3,10 +3,8 @@ import { nodeSitesOf, type SiteLayout, siteLayoutOf } from "../../lab/faults/sit
 import { parseDurationMs } from "../../lib/platform/duration.ts";
 import { toHalfWidth } from "../../lib/platform/full-width.ts";
 import { type GivenValues, required } from "./arguments.ts";
+import { namesPairs } from "./flags.ts";
 import { typed, UsageError, usageError } from "./usage.ts";
-
-/** Returns whether a value of `--rtt` gives the round trips of pairs of sites. */
-export const namesPairs = (rtt: string): boolean => toHalfWidth(rtt).includes("=");
 
 /** Parses `name=value,name=value`. */
 function parseEntries(text: string, parse: (value: string) => number | null): [string, number][] | null {
@@ -42,7 +40,8 @@ export function sitesOf(given: GivenValues, sizeFlag: string): SiteLayout | null
   const layout = siteLayoutOf(sizes, required(given, "rtt", parseRoundTrips));
   if ("problem" in layout) {
     const { problem, value } = layout;
-    throw new UsageError({ type: "other", describe: (say) => say(`sites.${problem}`, { value: typed(value) }) });
+    const values = { value: typed(value), sites: sizes.map(([name]) => name).join(", ") };
+    throw new UsageError({ type: "other", describe: (say) => say(`sites.${problem}`, values) });
   }
   const { size: total } = nodeSitesOf(layout);
   const size = given.get(sizeFlag);

@@ -37,7 +37,8 @@ export const SCENARIO_EN = {
   "scenario.expected.lease": "a lease shorter than the shortest election timeout",
   "scenario.expected.client": "the name of a client",
   "scenario.expected.site": "a site",
-  "scenario.expected.siteName": "a new name of up to 32 characters that begins with a letter and cannot mean a node",
+  "scenario.expected.siteName":
+    "a new name of up to 32 characters that begins with a letter from A to Z and cannot mean a node",
   "scenario.expected.siteSizes": "sites whose nodes add up to the size of the cluster",
   "scenario.expected.roundTrip": 'after the sites, either one "rtt 80ms" or one "rtt eu <> us 80ms" for each pair',
   "scenario.expected.everyPair": 'an option such as "rtt eu <> us 80ms" for every pair of sites',
@@ -77,6 +78,10 @@ export const SCENARIO_EN = {
   "scenario.failed.onlySimulated": "Only the simulator can do this.",
   "scenario.warning": "Warning: {warning}",
   "scenario.unchecked": "{file}:{line}: {text}: {reason}",
+  "scenario.unchecked.noHits":
+    "this fault has struck no message. Check the kind and the nodes, or write try before it if it is only a precaution.",
+  "scenario.unchecked.onlyCrash":
+    "a live cluster plays this as a crash, which loses no unsynced data. Write crash, or play the file with graft simulate --scenario.",
   "scenario.unchecked.unknownNode":
     '{node} is not in the cluster, and no line adds it. Name another node, raise the number in "cluster of", or write "add {node}".',
   "scenario.unchecked.ignoredValue":

@@ -36,7 +36,7 @@ export const SCENARIO_ZH: Readonly<Record<keyof typeof SCENARIO_EN, string>> = {
   "scenario.expected.lease": "短于最短选举超时的租约",
   "scenario.expected.client": "客户端的名字",
   "scenario.expected.site": "一个站点",
-  "scenario.expected.siteName": "一个未用过的名字：以字母开头，最多 32 个字符，且不能用来指节点",
+  "scenario.expected.siteName": "一个未用过的名字：以英文字母（A-Z、a-z）开头，最多 32 个字符，且不能用来指节点",
   "scenario.expected.siteSizes": "节点数之和等于集群规模的站点",
   "scenario.expected.roundTrip": "写在站点之后的往返时间：一个 rtt 80ms，或每对站点各一个 rtt eu <> us 80ms",
   "scenario.expected.everyPair": "每一对站点的往返时间，例如 rtt eu <> us 80ms",
@@ -74,6 +74,9 @@ export const SCENARIO_ZH: Readonly<Record<keyof typeof SCENARIO_EN, string>> = {
   "scenario.failed.onlySimulated": "只有模拟器能做这件事。",
   "scenario.warning": "警告：{warning}",
   "scenario.unchecked": "{file}:{line}：语句 {text}：{reason}",
+  "scenario.unchecked.noHits": "这个故障没有命中任何消息。请检查消息种类和节点；如果它只是以防万一，请在前面加上 try。",
+  "scenario.unchecked.onlyCrash":
+    "真实集群只能把它当作崩溃来执行，未同步到磁盘的数据不会丢失。请改写为 crash，或用 graft simulate --scenario 运行这个文件。",
   "scenario.unchecked.unknownNode":
     "集群里没有 {node}，也没有哪一行添加它。请改用别的节点、调大 cluster of 的节点数，或加上 add {node}。",
   "scenario.unchecked.ignoredValue":

@@ -235,7 +235,6 @@ export class Client implements Receiver, OperationHandlers {
     clearInterval(this.#keepAlive);
     this.#parser.stop();
     for (const subscription of [...this.#subscriptions.values()]) this.#deps.router.remove(subscription);
-    this.#deps.router.routes.discard(this);
     this.#deps.clientEnded(this, reason);
   }
 

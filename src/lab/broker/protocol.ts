@@ -7,7 +7,7 @@
  */
 import type { MessagePort } from "node:worker_threads";
 import type { ErrorCode, ErrorValues } from "../../lib/errors.ts";
-import type { Partition } from "../faults/routes.ts";
+import type { BrokenLine, Partition } from "../faults/routes.ts";
 import type { SiteLayout } from "../faults/sites.ts";
 import type { BrokerSettings } from "./options.ts";
 
@@ -40,7 +40,10 @@ export interface LineFaults {
 /** The delay in each direction, by the name of a connection. Infinity stands for a silent line. */
 type LineDelays = ReadonlyMap<string, number>;
 
-export type LineMessage = { readonly type: "connected"; readonly name: string } | { readonly type: "faultsSet" };
+export type LineMessage =
+  | { readonly type: "connected"; readonly name: string }
+  | { readonly type: "faultsSet" }
+  | { readonly type: "broken"; readonly line: BrokenLine };
 
 export type BrokerRequest = { readonly type: "close" | "freeze" };
 

@@ -7,11 +7,11 @@
  * With sites or a partition, a message goes to the subscriptions that the publisher's site knows of (`routes.ts`). So
  * the table keeps a subscription that has ended until all sites know that.
  */
-import { type Destination, type HostPlace, type Lifetime, Routes } from "../faults/routes.ts";
+import { type HostPlace, type Lifetime, Routes } from "../faults/routes.ts";
 import type { Publication } from "./parser.ts";
 import { type Pattern, SubscriptionTable } from "./subscriptions.ts";
 
-export interface Receiver extends Destination {
+export interface Receiver {
   readonly place: HostPlace;
   /** Returns false if the client has disconnected, or has disabled the echo of its own messages. */
   deliver(subscription: BrokerSubscription, publication: Publication, publisher: Receiver | null): boolean;
@@ -115,7 +115,7 @@ export class Router {
     const bytes = Buffer.from(publication.bytes.subarray(publication.start, publication.end));
     const kept = { ...publication, bytes, start: 0, end: bytes.length };
     const size = bytes.length + kept.subject.length + kept.reply.length;
-    this.routes.send(from, receiver.place, receiver, size, () => this.#deliver(subscription, kept, publisher));
+    this.routes.send(from, receiver.place, size, () => this.#deliver(subscription, kept, publisher));
     return true;
   }
 

@@ -21,6 +21,7 @@
  */
 import { createServer, type Server, type Socket } from "node:net";
 import { invalidOption } from "../../lib/errors.ts";
+import type { BrokenLine } from "../faults/routes.ts";
 import { siteNamesOf } from "../faults/sites.ts";
 import { type BrokerClientDeps, Client } from "./client.ts";
 import { ClientSocket } from "./client-socket.ts";
@@ -52,6 +53,8 @@ export interface Broker {
   setFaults(faults: LineFaults): void;
   /** Receives the name of each new connection, before the client learns that it is connected. */
   onName: (name: string) => void;
+  /** Receives each line that breaks because too much is waiting on it. */
+  onBroken: (line: BrokenLine) => void;
   /** Ends every connection and frees the port. It publishes no disconnect events, because no subscriber remains. */
   close(): Promise<void>;
 }
@@ -104,6 +107,7 @@ class RunningBroker implements Broker, BrokerClientDeps {
   readonly #turn = new EndOfTurn();
   readonly #clients = new Set<Client>();
   onName: (name: string) => void = () => {};
+  onBroken: (line: BrokenLine) => void = () => {};
   #delays: LineFaults["delays"] = new Map();
   #nextClientId = 1;
   #eventSequence = 0;
@@ -119,7 +123,14 @@ class RunningBroker implements Broker, BrokerClientDeps {
     this.options = options;
     this.router = new Router(options.matchCacheEntriesMax, options.chooseMember);
     this.#info = { id, name: options.serverName ?? id, host: HOST, port, payloadBytesMax: options.payloadBytesMax };
+    this.router.routes.onBroken = (line) => this.#lineBroken(line);
     for (const listener of this.#listeners) this.#serve(listener);
+  }
+
+  #lineBroken(line: BrokenLine): void {
+    this.onBroken(line);
+    if (!("client" in line)) return;
+    for (const client of [...this.#clients]) if (client.place.host === line.client) client.dropAsSlow();
   }
 
   #serve(listener: Listener): void {

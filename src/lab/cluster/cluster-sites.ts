@@ -1,8 +1,15 @@
 /** The sites of a running cluster: which nodes stand in each, and the methods that reach or isolate one. */
 import { invalidOption } from "../../lib/errors.ts";
 import type { NodeId } from "../../lib/raft/core/types.ts";
-import type { InjectOptions } from "../faults/active-fault.ts";
-import { emptiestSite, nodeSitesOf, type SiteLayout, siteNamesOf } from "../faults/sites.ts";
+import type { ActiveFault, InjectOptions } from "../faults/active-fault.ts";
+import {
+  nodeSitesOf,
+  type Places,
+  type SiteLayout,
+  sidesOfHolding,
+  siteNamesOf,
+  siteOfNewNode,
+} from "../faults/sites.ts";
 import type { ClusterAccess } from "./access.ts";
 import { asOptions, type Duration, type FaultOptions, injectOptions } from "./faults/fault-api.ts";
 
@@ -28,12 +35,18 @@ export class ClusterSites {
     throw invalidOption("site", name, allowed);
   }
 
-  /** Places a new node. Without `site`, it joins the site that has the fewest of the `present` nodes. */
-  place(id: NodeId, site: string | undefined, present: readonly NodeId[]): void {
-    const taken = present.map((node) => this.of(node));
-    const chosen = site ?? emptiestSite(this.names, taken);
+  /** Places a new node. Without `site`, `siteOfNewNode` chooses one. */
+  place(id: NodeId, site: string | undefined, { places, leader, faults }: Present): void {
+    const chosen = site ?? siteOfNewNode({ ...places, leader, partitions: sidesOfHolding(faults) });
     if (chosen !== undefined) this.#nodeSites.set(id, chosen);
   }
+}
+
+/** The state of a cluster that decides where a new node goes. */
+interface Present {
+  readonly places: Places;
+  readonly leader: NodeId | null;
+  readonly faults: readonly ActiveFault[];
 }
 
 /** @internal */
@@ -74,7 +87,7 @@ export class ClusterSite {
 
   /**
    * Separates the site, with its nodes and clients, from all other sites. Nobody is told. What is sent meanwhile
-   * arrives when the fault ends. Default: 60 s.
+   * arrives when the fault ends, unless it exceeds 64 MiB. Default: 60 s.
    * @example await cluster.site("eu").isolate("5s");
    */
   async isolate(forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {

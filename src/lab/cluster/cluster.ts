@@ -116,6 +116,8 @@ export class Cluster {
     const onBrokerDied = (reason: string): void => emit({ type: "brokerDied", reason });
     const clients = new ClusterClients(options, this.#ending.signal);
     this.#namedClients = clients;
+    clients.failingWrites.onStruck = (...struck) => this.#timeline.writeFailed(...struck);
+    clients.brokerLines.onBroken = (line) => emit({ type: "lineBroke", ...line });
     this.#broker = openBroker(
       options.nats,
       options.broker,
@@ -198,9 +200,11 @@ export class Cluster {
         this.#timeline.struck(`expire client ${name}`);
         await clients.expire(name);
       },
-      failNextWrite: (executed) => {
-        clients.failNextWrite(name, executed);
-        this.#timeline.struck(`fail next write of client ${name} (executed: ${executed})`);
+      failNextWrite: (fault) => {
+        clients.check(name, "session");
+        clients.failingWrites.add(name, fault);
+        const to = fault.key === null ? "" : ` to ${fault.key}`;
+        this.#timeline.struck(`fail next write of client ${name}${to} (executed: ${fault.executed})`);
       },
     });
   }
@@ -308,7 +312,8 @@ export class Cluster {
 
   /**
    * Adds a node with an empty folder and the next unused id. Resolves to that id once the node votes. In a cluster
-   * with sites, the node joins `site`, or else the first of the sites that have the fewest nodes.
+   * with sites, the node joins `site`, or else the first of the sites that have the fewest nodes. It avoids a site that
+   * a partition cuts off.
    * @throws GraftError CHANGE_UNDER_WAY, TIMED_OUT (no leader) or INVALID_OPTION (99 nodes already, or an unknown
    * site) if nothing was changed; UNCERTAIN if the node runs and may still become a voter; the node's own error if it
    * stops for good
@@ -319,7 +324,7 @@ export class Cluster {
     checkOptionNames("add", given, ["site"]);
     const { site } = given;
     if (site !== undefined) this.#sites.check(site);
-    return this.#membership.add((id) => this.#sites.place(id, site, this.nodeIds));
+    return this.#membership.add((id) => this.#sites.place(id, site, this));
   }
 
   /**
@@ -365,7 +370,7 @@ export class Cluster {
    * @example await cluster.heal();
    */
   heal(): Promise<void> {
-    this.#namedClients.forgetWriteFaults();
+    this.#namedClients.failingWrites.clear();
     return this.#faults.heal();
   }
 

@@ -70,7 +70,15 @@ export type ClusterEvent =
       readonly isHidden?: true;
       /** Set on `faultBegan` if the fault was hidden: the wall-clock time at which it has come into effect again. */
       readonly returnedAtMs?: number;
+      /** Set on `faultEnded` if the fault held too much: the number of its hits that were dropped. */
+      readonly dropped?: number;
     }
+  /**
+   * Too much was waiting on a line of the embedded broker, and has been dropped. `between` has the two sides of a
+   * partition, or two sites. `client` is a client that a partition had cut off, and that has lost its connection.
+   */
+  | { readonly type: "lineBroke"; readonly between: readonly (readonly string[])[] }
+  | { readonly type: "lineBroke"; readonly client: string }
   /** The broker that this cluster started has died, and is being restarted. */
   | { readonly type: "brokerDied"; readonly reason: string }
   | { readonly type: "clusterStopped" };

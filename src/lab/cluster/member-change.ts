@@ -39,7 +39,8 @@ const DONE_BEFORE = { add: "ALREADY_MEMBER", remove: "UNKNOWN_NODE" } as const s
  */
 export async function changeThroughLeader(leaders: Leaders, change: MemberChange, timeoutMs: number): Promise<void> {
   const deadlineMs = performance.now() + timeoutMs;
-  const leftMs = (): number => Math.max(1, deadlineMs - performance.now());
+  // The leader's error names this time, so it is a whole number.
+  const leftMs = (): number => Math.max(1, Math.ceil(deadlineMs - performance.now()));
   let inDoubt = false;
   for (;;) {
     try {

@@ -25,7 +25,7 @@ const ALLOWED: Readonly<Record<SiteProblem["problem"], readonly [option: string,
   twice: ["sites", "each site once"],
   size: ["sites", "a whole number of nodes from 1"],
   total: ["sites", `at most ${CLUSTER_SIZE_MAX} nodes in all`],
-  pair: ["rttMs", 'a pair of two of the sites, such as "eu:us"'],
+  pair: ["rttMs", "two different sites with a colon between them"],
   pairTwice: ["rttMs", "each pair once, in either order"],
   pairMissing: ["rttMs", "a round trip for every pair of sites"],
   rtt: ["rttMs", `0 to ${SITE_RTT_MS_MAX} ms`],
@@ -44,7 +44,7 @@ export function checkSiteOptions({ sites, rttMs, size, isEmbedded }: SiteOptions
     throw invalidOption(
       option,
       layout.problem === "pairMissing" ? `nothing for ${layout.value}` : layout.value,
-      allowed,
+      layout.problem === "pair" ? `${allowed} (the sites are ${Object.keys(sites).join(", ")})` : allowed,
     );
   }
   must(isEmbedded, "sites", Object.keys(sites).join(", "), "none on a real nats-server: they need the embedded broker");

@@ -61,7 +61,10 @@ function clauses(translate: Translate, fault: Fault<string>): string[] {
     case "link":
       return [linkConditionClause(translate, linksText(translate, fault.links), fault.weather)];
     case "block":
-      return [blockClause(translate, fault.filter)];
+    case "hold":
+      return [filterClause(translate, fault.type, fault.filter)];
+    case "release":
+      return [translate("prompt.did.release")];
     case "drift":
       return [translate("prompt.did.drift", { node: fault.node, drift: percent(fault.rate - 1) })];
     case "jump":
@@ -99,8 +102,8 @@ function linkConditionClause(translate: Translate, links: string, condition: Lin
   return translate(`prompt.did.${condition.type}`, { links, time });
 }
 
-const blockClause = (translate: Translate, { kind, from, to }: Filter<string>): string =>
-  translate("prompt.did.block", {
+const filterClause = (translate: Translate, type: "block" | "hold", { kind, from, to }: Filter<string>): string =>
+  translate(`prompt.did.${type}`, {
     kind: kind ?? translate("prompt.anyMessage"),
     links: linksText(translate, [{ from, to }]),
   });

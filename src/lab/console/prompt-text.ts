@@ -161,6 +161,8 @@ const FORMS: Readonly<Record<PromptKeyword, readonly string[]>> = {
     "link all > n3 reorder 50ms",
   ],
   block: ["block AppendEntries from leader 5s", "block any from n1 to n2 5s"],
+  hold: ["hold Heartbeat to follower 5s", "hold any from n1 to n2"],
+  release: ["release"],
   clock: ["clock n2 jump 5m", "clock n2 drift +1%"],
   disk: ["disk n3 full", "disk n3 slow 200ms 10s", "disk n3 stuck 2s", "disk n3 fails fsync", "disk n3 well"],
   corrupt: ["corrupt n3 log", "corrupt n3 snapshot"],

@@ -47,6 +47,8 @@ export const PROMPT_COMMANDS = [
   more("tear", "tear n2"),
   more("corrupt", "corrupt n3 log"),
   more("broker", "broker restart"),
+  more("hold", "hold Heartbeat to follower 5s"),
+  more("release", "release"),
   more("delete", "delete a"),
   more("keys", "keys"),
 ] as const;
@@ -76,6 +78,7 @@ export const LIVE_FAULT_KEYWORDS: readonly string[] = FAULT_KEYWORDS.filter(
 export const SYNONYMS: Readonly<Record<string, PromptKeyword>> = {
   // The nearest spelling of a word such as `unblock` is the fault itself.
   ...Object.fromEntries(LIVE_FAULT_KEYWORDS.map((fault) => [`un${fault}`, "heal"])),
+  unhold: "release",
   kill: "crash",
   start: "restart",
   revive: "restart",

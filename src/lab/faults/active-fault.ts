@@ -22,6 +22,11 @@ export interface ActiveFault {
   readonly beganAtMs: number;
   /** null if the fault does not end by itself. */
   readonly endsAtMs: number | null;
+  /**
+   * How many messages the fault has struck so far. It stops growing when the fault ends. It is null unless the fault is
+   * a partition, the isolation of a node or a site, or a fault of a link.
+   */
+  readonly hits: number | null;
 }
 
 export const LIFETIME_DEFAULT_MS = 60_000;

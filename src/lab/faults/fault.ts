@@ -47,6 +47,10 @@ export type Fault<Node> =
   | { readonly type: "link"; readonly links: readonly FaultLink<Node>[]; readonly weather: LinkCondition }
   /** Drops matching messages until `heal`. */
   | { readonly type: "block"; readonly filter: Filter<Node> }
+  /** Keeps matching messages back, and delivers them when it ends. The fault "heal" does not end it. */
+  | { readonly type: "hold"; readonly filter: Filter<Node> }
+  /** Ends all faults of the type "hold". */
+  | { readonly type: "release" }
   | { readonly type: "drift"; readonly node: Node; readonly rate: number }
   | { readonly type: "jump"; readonly node: Node; readonly ms: number }
   | { readonly type: "disk"; readonly nodes: readonly Node[]; readonly how: DiskFault }
@@ -69,10 +73,6 @@ export type ScenarioFault<Node> =
   | { readonly type: "copy"; readonly node: Node; readonly as: string }
   /** Starts another cluster with the same name and ids on the same NATS. `as` names its processes. */
   | { readonly type: "rival"; readonly as: readonly string[] }
-  /** Holds matching messages in transit until `release`, also beyond a `heal`. */
-  | { readonly type: "hold"; readonly filter: Filter<Node> }
-  /** Stops holding messages and delivers those that are held. */
-  | { readonly type: "release" }
   | { readonly type: "deliver" | "drop" | "duplicate"; readonly filter: Filter<Node> }
   /** Runs `count` clients that write and read until the scenario ends or the count changes. */
   | { readonly type: "clients"; readonly count: number };

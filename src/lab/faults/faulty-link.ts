@@ -9,6 +9,9 @@
  * their routing tables. Disconnect events still reach every node.
  *
  * If the node has a distance (`distance.ts`), a frame covers that first, and then meets the faults.
+ *
+ * The fault `hold` keeps a message at its receiver, after any delay. So the message is lost if that node's connection
+ * ends, and a cut that begins later does not stop it.
  */
 
 import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../lib/nats/link.ts";
@@ -17,14 +20,16 @@ import type { NodeId } from "../../lib/raft/core/types.ts";
 import type { Codec } from "../../lib/wire/codec-types.ts";
 import { DelayQueue } from "./delay-queue.ts";
 import { DistantInbox } from "./distance.ts";
+import { addTo, HELD_BYTES_MAX, heldBytesOf } from "./hits.ts";
 import {
   corrupted,
   deliveryOf,
   isCut,
-  isStopped,
   longestDelayMs,
   type MessageInTransit,
   type Random,
+  rulesAgainst,
+  strike,
 } from "./link-rules.ts";
 import type { Distance, LinkFault } from "./node-faults.ts";
 
@@ -53,6 +58,12 @@ interface TrackedSubscription {
   inner: LinkSubscription | null;
 }
 
+interface HeldFrame {
+  readonly message: MessageInTransit;
+  readonly bytes: number;
+  readonly deliver: () => void;
+}
+
 const RECONNECT_WAIT_MS = 50;
 
 export class FaultyLink implements NatsLink {
@@ -70,6 +81,9 @@ export class FaultyLink implements NatsLink {
   /** The delayed messages in flight, by sender. */
   readonly #delayQueues = new Map<NodeId, DelayQueue>();
   #distant: DistantInbox | null = null;
+  /** What the faults `hold` keep back, in the order of arrival. */
+  readonly #held = new Set<HeldFrame>();
+  #heldBytes = 0;
 
   constructor(deps: FaultyLinkDeps, inner: NatsLink) {
     this.#deps = deps;
@@ -103,7 +117,8 @@ export class FaultyLink implements NatsLink {
     if (disconnected) this.#cutOff();
     else if (this.#isCutOff) void this.#connectAgain();
     if (clogged) this.#clog ??= [];
-    else this.#unclog();
+    this.#release();
+    if (!clogged) this.#unclog();
     for (const [from, queue] of this.#delayQueues) queue.limitTo(longestDelayMs(links, from, this.#deps.nodeId));
   }
 
@@ -115,7 +130,7 @@ export class FaultyLink implements NatsLink {
     this.#distant?.notePublication(subject, reply);
     if (this.#isHealthy) return this.#inner.publish(subject, bytes, reply);
     if (!this.isUp) return false;
-    if (this.#reachesNobody(subject)) return true;
+    if (this.#reachesNobody(subject, bytes)) return true;
     if (this.#clog === null) return this.#inner.publish(subject, bytes, reply);
     const kept = Uint8Array.from(bytes);
     this.#clog.push(() => void this.#inner.publish(subject, kept, reply));
@@ -180,7 +195,7 @@ export class FaultyLink implements NatsLink {
       onDown: (reason) => {
         if (generation !== this.#generation) return;
         // The held operations belong to the connection that has just ended.
-        if (this.#clog !== null) this.#clog = [];
+        this.#forgetHeld();
         for (const watcher of this.#watchers) watcher.onDown?.(reason);
       },
       onUp: () => {
@@ -231,17 +246,48 @@ export class FaultyLink implements NatsLink {
     // The bytes are a view of the socket's buffer, so a frame that may have to wait needs a copy.
     const kept = copyOf(frame, frame.bytes);
     if (from === nodeId) return this.#whenUnclogged(() => onFrame(kept));
-    const message: MessageInTransit = { from, to: nodeId, typeOf: () => this.#typeOf(kept.bytes) };
+    const message = this.#inTransit(from, nodeId, kept.bytes);
     const generation = this.#generation;
     const { copies, isCorrupt } = deliveryOf(this.#rules, message, random);
+    const deliver = (): void => {
+      if (this.#isStillUp(generation)) onFrame(isCorrupt ? copyOf(kept, corrupted(kept.bytes, random)) : kept);
+    };
     const receive = (): void => {
-      // The connection may have ended, or the link may have been cut, while the frame was held.
-      if (!this.#isStillUp(generation) || isStopped(this.#rules, message)) return;
-      onFrame(isCorrupt ? copyOf(kept, corrupted(kept.bytes, random)) : kept);
+      // The connection may have ended, or the link may have been cut, while the frame was delayed.
+      if (!this.#isStillUp(generation) || strike(this.#rules, "cut", message).length > 0) return;
+      this.#deliverOrHold({ message, bytes: heldBytesOf(kept.bytes.length), deliver });
     };
     for (const copy of copies)
       if (copy.ms === 0) this.#whenUnclogged(receive);
       else this.#delayQueueOf(from).add(copy, () => this.#whenUnclogged(receive));
+  }
+
+  /** A frame for which there is no room is dropped. */
+  #deliverOrHold(frame: HeldFrame): void {
+    const holds = strike(this.#rules, "hold", frame.message);
+    if (holds.length === 0) return frame.deliver();
+    if (this.#heldBytes + frame.bytes > HELD_BYTES_MAX) {
+      for (const { counter } of holds) if (counter !== undefined) addTo(counter, "dropped");
+      return;
+    }
+    this.#held.add(frame);
+    this.#heldBytes += frame.bytes;
+  }
+
+  /** Delivers the frames that no fault holds any longer. */
+  #release(): void {
+    for (const frame of this.#held) {
+      if (rulesAgainst(this.#rules, "hold", frame.message).length > 0) continue;
+      this.#held.delete(frame);
+      this.#heldBytes -= frame.bytes;
+      this.#whenUnclogged(frame.deliver);
+    }
+  }
+
+  #forgetHeld(): void {
+    if (this.#clog !== null) this.#clog = [];
+    this.#held.clear();
+    this.#heldBytes = 0;
   }
 
   #whenUnclogged(operation: () => void): void {
@@ -255,20 +301,29 @@ export class FaultyLink implements NatsLink {
     return queue;
   }
 
+  /** The frame is decoded at most once. */
+  #inTransit(from: NodeId, to: NodeId, bytes: Uint8Array): MessageInTransit {
+    let type: string | null = null;
+    return { from, to, typeOf: () => (type ??= this.#typeOf(bytes)) };
+  }
+
   #typeOf(bytes: Uint8Array): string | null {
     const decoded = this.#deps.codec()?.decode(bytes);
     return decoded?.ok ? (decoded.frame.message?.body.type ?? null) : null;
   }
 
   /**
-   * Returns true for a direct frame to an unreachable node, and for a liveness probe across a link that is cut in
-   * either direction.
+   * Returns true for a direct frame to an unreachable node, which counts as a hit, and for a liveness probe across a
+   * link that is cut in either direction.
    */
-  #reachesNobody(subject: string): boolean {
+  #reachesNobody(subject: string, bytes: Uint8Array): boolean {
     const { clusterName, nodeId } = this.#deps;
     if (this.#rules.length === 0) return false;
     const to = parseSubject(subject)?.to ?? null;
-    if (to !== null) return isCut(this.#rules, nodeId, to);
+    if (to !== null)
+      return (
+        isCut(this.#rules, nodeId, to) && strike(this.#rules, "cut", this.#inTransit(nodeId, to, bytes)).length > 0
+      );
     const prefix = liveness(clusterName, nodeId).slice(0, -nodeId.length);
     if (!subject.startsWith(prefix)) return false;
     const probed = subject.slice(prefix.length);
@@ -289,7 +344,7 @@ export class FaultyLink implements NatsLink {
     const wasUp = this.#inner.isUp;
     this.#generation += 1;
     this.#isCutOff = true;
-    if (this.#clog !== null) this.#clog = [];
+    this.#forgetHeld();
     this.#delayQueues.clear();
     for (const kept of this.#kept) kept.inner = null;
     if (wasUp) for (const watcher of this.#watchers) watcher.onDown?.("the connection was cut off on purpose");

@@ -12,6 +12,8 @@ type Group =
   | "down"
   /** Acts on the messages between nodes. The statement `heal` ends it. */
   | "network"
+  /** Keeps messages between nodes back. The statement `release` ends it. */
+  | "hold"
   /** Keeps the broker from forwarding messages while it lasts. */
   | "broker"
   /** Any other lasting condition of a node or a client. */
@@ -33,6 +35,7 @@ const GROUPS = {
   isolate: "network",
   link: "network",
   block: "network",
+  hold: "hold",
   brokerStop: "broker",
   brokerPause: "broker",
   pause: "condition",
@@ -47,10 +50,9 @@ const GROUPS = {
   restart: "action",
   resume: "action",
   heal: "action",
+  release: "action",
   corrupt: "action",
   broker: "action",
-  hold: "simulated",
-  release: "simulated",
   deliver: "simulated",
   drop: "simulated",
   duplicate: "simulated",
@@ -76,6 +78,9 @@ export type OneTimeFault =
 export const takesDown = (fault: ScenarioFault<NodeId>): fault is FaultIn<"down"> => GROUPS[fault.type] === "down";
 export const isOfNetwork = (fault: ScenarioFault<NodeId>): fault is FaultIn<"network"> =>
   GROUPS[fault.type] === "network";
+/** Returns whether the fault acts on single messages, and so counts its hits. */
+export const actsOnMessages = (fault: ScenarioFault<NodeId>): fault is FaultIn<"network" | "hold"> =>
+  isOfNetwork(fault) || fault.type === "hold";
 /** Matches only the lasting broker faults, not a broker restart. */
 export const isOfBroker = ({ type }: ScenarioFault<NodeId>): boolean => GROUPS[type] === "broker";
 /** Returns whether the fault acts on the application's clients, or on the routes between sites. */

@@ -1,8 +1,12 @@
 /**
  * Decides what happens to a message on a faulty network. The receiver decides, once per message, so a broadcast can
  * fare differently at each receiver. The sender drops only messages that certainly reach nobody.
+ *
+ * A fault counts a message as a hit if it acts on it: a chance that the message escapes is no hit, and neither is a
+ * delay of a message that a cut or a block stops.
  */
 import type { NodeId } from "../../lib/raft/core/types.ts";
+import { addTo } from "./hits.ts";
 import type { LinkEffect, LinkFault } from "./node-faults.ts";
 
 /** Returns a number in [0, 1). */
@@ -21,6 +25,7 @@ export interface DelayedCopy {
 }
 
 const ARRIVES: Delivery = { copies: [{ ms: 0, inOrder: true }], isCorrupt: false };
+const LOST: Delivery = { copies: [], isCorrupt: false };
 
 const appliesTo = ({ from, to }: Pick<LinkFault, "from" | "to">, sender: NodeId, receiver: NodeId): boolean =>
   (from === null || from === sender) && (to === null || to === receiver);
@@ -37,16 +42,32 @@ function hits(rule: LinkFault, { from, to, typeOf }: MessageInTransit): boolean 
   return rule.types === null || rule.types.some((type) => type === typeOf());
 }
 
-/** Applies the rules to one message. */
+/** Applies the rules to one message, except those that hold it. */
 export function deliveryOf(rules: readonly LinkFault[], message: MessageInTransit, random: Random): Delivery {
+  if (strike(rules, "cut", message).length > 0) return LOST;
   let delivery = ARRIVES;
-  for (const rule of rules) if (hits(rule, message)) delivery = withEffect(delivery, rule.effect, random);
+  for (const rule of rules) {
+    if (delivery.copies.length === 0 || !hits(rule, message)) continue;
+    const changed = withEffect(delivery, rule.effect, random);
+    if (changed !== null && rule.counter !== undefined) addTo(rule.counter, "hits");
+    delivery = changed ?? delivery;
+  }
   return delivery;
 }
 
-/** Returns whether a cut or a block stops the message. */
-export const isStopped = (rules: readonly LinkFault[], message: MessageInTransit): boolean =>
-  rules.some((rule) => rule.effect.type === "cut" && hits(rule, message));
+/** Returns the rules that stop the message, or that hold it. */
+export const rulesAgainst = (
+  rules: readonly LinkFault[],
+  type: "cut" | "hold",
+  message: MessageInTransit,
+): LinkFault[] => rules.filter((rule) => rule.effect.type === type && hits(rule, message));
+
+/** Like `rulesAgainst`, but also counts the message, once for each fault. */
+export function strike(rules: readonly LinkFault[], type: "cut" | "hold", message: MessageInTransit): LinkFault[] {
+  const striking = rulesAgainst(rules, type, message);
+  for (const counter of new Set(striking.flatMap((rule) => rule.counter ?? []))) addTo(counter, "hits");
+  return striking;
+}
 
 /** Returns the longest time for which the rules can delay a message from `from` to `to`. */
 export function longestDelayMs(rules: readonly LinkFault[], from: NodeId, to: NodeId): number {
@@ -56,19 +77,23 @@ export function longestDelayMs(rules: readonly LinkFault[], from: NodeId, to: No
   return longestMs;
 }
 
-/** The chance of a loss or a duplicate is drawn for each copy of the message, as in the simulator. */
-function withEffect(delivery: Delivery, effect: LinkEffect, random: Random): Delivery {
+/**
+ * Returns null if the effect leaves the message alone. The chance of a loss or a duplicate is drawn for each copy of
+ * the message, as in the simulator.
+ */
+function withEffect(delivery: Delivery, effect: LinkEffect, random: Random): Delivery | null {
+  const withCopies = (copies: readonly DelayedCopy[]): Delivery | null =>
+    copies.length === delivery.copies.length ? null : { ...delivery, copies };
   switch (effect.type) {
     case "cut":
-      return { ...delivery, copies: [] };
+    case "hold":
+      return null;
     case "drop":
-      return { ...delivery, copies: delivery.copies.filter(() => random() >= effect.chance) };
-    case "duplicate": {
-      const copies = delivery.copies.flatMap((copy) => (random() < effect.chance ? [copy, copy] : [copy]));
-      return { ...delivery, copies };
-    }
+      return withCopies(delivery.copies.filter(() => random() >= effect.chance));
+    case "duplicate":
+      return withCopies(delivery.copies.flatMap((copy) => (random() < effect.chance ? [copy, copy] : [copy])));
     case "corrupt":
-      return random() < effect.chance ? { ...delivery, isCorrupt: true } : delivery;
+      return random() < effect.chance ? { ...delivery, isCorrupt: true } : null;
     case "delay":
     case "reorder": {
       const { minMs, maxMs } = effect;

@@ -1,7 +1,7 @@
 /** Translates a network fault into rules for links. A link has one direction, and an end of null matches any node. */
 import type { NodeId } from "../../lib/raft/core/types.ts";
 import type { FaultLink, ScenarioFault } from "./fault.ts";
-import { isOfNetwork } from "./kinds-of-fault.ts";
+import { actsOnMessages } from "./kinds-of-fault.ts";
 import { MESSAGE_KINDS } from "./message-kinds.ts";
 import type { LinkFault } from "./node-faults.ts";
 
@@ -13,7 +13,7 @@ const between = (sides: readonly (readonly NodeId[])[]): FaultLink<NodeId>[] =>
   );
 
 export function linkFaults(fault: ScenarioFault<NodeId>): readonly LinkFault[] {
-  if (!isOfNetwork(fault)) return [];
+  if (!actsOnMessages(fault)) return [];
   switch (fault.type) {
     case "cut":
       return fault.links.map(cut);
@@ -29,17 +29,20 @@ export function linkFaults(fault: ScenarioFault<NodeId>): readonly LinkFault[] {
         types: null,
         effect: fault.weather,
       }));
-    case "block": {
+    case "block":
+    case "hold": {
       const { kind, from, to } = fault.filter;
       const types = kind === null ? null : (MESSAGE_KINDS[kind] ?? []);
-      return [{ from, to, types, effect: { type: "cut" } }];
+      return [{ from, to, types, effect: { type: fault.type === "hold" ? "hold" : "cut" } }];
     }
   }
 }
 
-/** Returns whether the link loses all the messages that the rule applies to. */
+/** Returns whether none of the messages that the rule applies to arrives while it lasts. */
 export const isBroken = ({ effect }: LinkFault): boolean =>
-  effect.type === "cut" || ((effect.type === "drop" || effect.type === "corrupt") && effect.chance >= 1);
+  effect.type === "cut" ||
+  effect.type === "hold" ||
+  ((effect.type === "drop" || effect.type === "corrupt") && effect.chance >= 1);
 
 export const covers = ({ from, to }: FaultLink<NodeId>, one: NodeId, other: NodeId): boolean =>
   (from === null || from === one) && (to === null || to === other);

@@ -4,6 +4,7 @@
  */
 import type { Body } from "../../lib/raft/core/message.ts";
 import type { NodeId } from "../../lib/raft/core/types.ts";
+import type { HitCounter } from "./hits.ts";
 
 export interface NodeFaults {
   readonly links: readonly LinkFault[];
@@ -41,10 +42,12 @@ export interface LinkFault {
   /** null matches any message type. */
   readonly types: readonly Body["type"][] | null;
   readonly effect: LinkEffect;
+  /** That of the fault, which all its rules share. */
+  readonly counter?: HitCounter | undefined;
 }
 
 export type LinkEffect =
-  | { readonly type: "cut" }
+  | { readonly type: "cut" | "hold" }
   | { readonly type: "drop" | "duplicate" | "corrupt"; readonly chance: number }
   /** With "reorder", each message has its own delay. With "delay", later messages wait for earlier ones. */
   | { readonly type: "delay" | "reorder"; readonly minMs: number; readonly maxMs: number };

@@ -9,6 +9,7 @@
  */
 import type { NodeId } from "../../lib/raft/core/types.ts";
 import type { DiskFault, ScenarioFault } from "./fault.ts";
+import type { HitCounter } from "./hits.ts";
 import { nodesOf } from "./kinds-of-fault.ts";
 import { linkFaults } from "./links.ts";
 import type { DiskCondition, NodeFaults } from "./node-faults.ts";
@@ -37,12 +38,20 @@ function settingOf(fault: ScenarioFault<NodeId>): "busy" | "clockRate" | "slowMs
   return fault.type === "disk" && fault.how.type === "slow" ? "slowMs" : null;
 }
 
-/** `faults` are all that have not ended, in the order in which they began, so a later one overwrites what it hides. */
-export const planFor = (node: NodeId, faults: readonly ScenarioFault<NodeId>[]): NodeFaults =>
-  faults.reduce((plan, fault) => withFault(plan, fault, node), NO_FAULTS);
+/**
+ * `faults` are all that have not ended, in the order in which they began, so a later one overwrites what it hides.
+ * `counters` has the counter of each at the same position.
+ */
+export const planFor = (
+  node: NodeId,
+  faults: readonly ScenarioFault<NodeId>[],
+  counters: readonly (HitCounter | undefined)[] = [],
+): NodeFaults => faults.reduce((plan, fault, at) => withFault(plan, fault, node, counters[at]), NO_FAULTS);
 
-function withFault(plan: NodeFaults, fault: ScenarioFault<NodeId>, node: NodeId): NodeFaults {
-  const links = linkFaults(fault).filter(({ from, to }) => [from, to].some((end) => end === null || end === node));
+function withFault(plan: NodeFaults, fault: ScenarioFault<NodeId>, node: NodeId, counter?: HitCounter): NodeFaults {
+  const links = linkFaults(fault)
+    .filter(({ from, to }) => [from, to].some((end) => end === null || end === node))
+    .map((link) => ({ ...link, counter }));
   if (links.length > 0) return { ...plan, links: [...plan.links, ...links] };
   if (!nodesOf(fault).includes(node)) return plan;
   switch (fault.type) {

@@ -10,9 +10,15 @@
  * delivers it when the partition ends. Hosts of one site, and hosts without a site, have no line between them, but a
  * partition can separate them too.
  *
+ * Invariant: nothing that is sent on one side of a partition has an effect on another side until the partition ends. So
+ * each pair of sides has a backlog with a limit of its own. At that limit the line between them breaks, as a route
+ * between real servers does: the backlog is dropped, and so is all that follows until the partition ends. No connection
+ * ends, unless a side has only clients. Their line is their connection to the server, which ends instead.
+ *
  * The changes of subscriptions are numbered, and only the number travels. A host knows the changes of another host up
  * to the last number that has arrived, or that had arrived when a partition began to separate the two.
  */
+import { addTo, HELD_BYTES_MAX, type HitCounter, heldBytesOf } from "./hits.ts";
 import { rttBetween, type SiteLayout, siteNamesOf } from "./sites.ts";
 import { SlowLine } from "./slow-line.ts";
 import { type FaultTimers, realFaultTimers } from "./timers.ts";
@@ -27,9 +33,19 @@ export interface HostPlace {
 export interface Side {
   readonly hosts: readonly string[];
   readonly sites: readonly string[];
+  /** The side as the fault has named it. */
+  readonly names: readonly string[];
+  readonly hasOnlyClients: boolean;
 }
 
-export type Partition = readonly Side[];
+export interface Partition {
+  readonly sides: readonly Side[];
+  /** Its id tells the partitions apart. */
+  readonly counter: HitCounter;
+}
+
+/** A line on which too much was waiting: that between two sides or sites, or that of a client which is cut off. */
+export type BrokenLine = { readonly between: readonly (readonly string[])[] } | { readonly client: string };
 
 /** The numbers of the changes with which a subscription began and ended. */
 export interface Lifetime {
@@ -37,21 +53,13 @@ export interface Lifetime {
   ended: number;
 }
 
-/** A connection, as the receiver of messages. */
-export interface Destination {
-  /** Ends the connection, because too much is waiting for it. */
-  dropAsSlow(): void;
-}
-
-/** If more than this is on the lines or held, the connection for which the most is waiting is ended. */
-export const WAITING_BYTES_MAX = 64 * 1024 * 1024;
-/** What a waiting message costs besides its payload. */
-const OVERHEAD_BYTES = 512;
 /** If partitions overlap without a break for more changes than this, a host may learn of older subscriptions early. */
 const PERIODS_MAX = 1_000;
 
 interface Route {
   readonly line: SlowLine;
+  /** The messages on the line that no partition is going to hold. */
+  readonly backlog: Backlog;
   /** The number of the last change that has arrived. */
   arrived: number;
 }
@@ -64,17 +72,23 @@ interface Period {
   readonly arrived: ReadonlyMap<Route, number>;
 }
 
-interface Waiting {
+/** The messages that wait on one line. */
+interface Backlog {
+  readonly line: BrokenLine;
+  /** That of the partition which holds the messages, if one does. */
+  readonly counter: HitCounter | null;
+  readonly transits: Set<Transit>;
   bytes: number;
+  isBroken: boolean;
 }
 
 interface Transit {
   readonly from: HostPlace;
   readonly to: HostPlace;
-  readonly destination: Destination;
-  readonly waiting: Waiting;
   readonly bytes: number;
-  readonly arrive: () => void;
+  backlog: Backlog | null;
+  /** Null once the message has been dropped. */
+  arrive: (() => void) | null;
 }
 
 /** A subscription that has ended. */
@@ -94,10 +108,12 @@ export class Routes {
   /** In the order of arrival. */
   readonly #held = new Set<Transit>();
   #isReleasing = false;
-  readonly #waiting = new Map<Destination, Waiting>();
-  #waitingBytes = 0;
+  /** By the id of a partition, and then by the name of a client or the positions of two sides. */
+  readonly #backlogs = new Map<number, Map<string | number, Backlog>>();
   /** The ended subscriptions that a host behind a partition may still believe in. */
   #remembered: Ended[] = [];
+  /** The broker reports the line, and ends the connections of a client. */
+  onBroken: (line: BrokenLine) => void = () => undefined;
 
   constructor(timers = realFaultTimers) {
     this.#timers = timers;
@@ -116,7 +132,7 @@ export class Routes {
       for (const to of names.filter((name) => name !== from)) {
         const line = new SlowLine(this.#timers);
         line.setDelay(rttBetween(layout, from, to) / 2);
-        routes.set(to, { line, arrived: this.#changes });
+        routes.set(to, { line, backlog: newBacklog({ between: [[from], [to]] }, null), arrived: this.#changes });
       }
       this.#routes.set(from, routes);
     }
@@ -124,7 +140,9 @@ export class Routes {
 
   /** Takes all partitions that are in force, and delivers what none of them holds any longer. */
   setPartitions(partitions: readonly Partition[]): void {
-    if (JSON.stringify(partitions) === JSON.stringify(this.#periods[0]?.partitions ?? [])) return;
+    const ids = idsOf(partitions);
+    if (String(ids) === String(idsOf(this.#periods[0]?.partitions ?? []))) return;
+    for (const id of this.#backlogs.keys()) if (!ids.includes(id)) this.#backlogs.delete(id);
     const routes = [...this.#routes.values()].flatMap((ofSite) => [...ofSite.values()]);
     const arrived = new Map(routes.map((route) => [route, route.arrived]));
     const period = { partitions, changes: this.#changes, arrived };
@@ -160,26 +178,17 @@ export class Routes {
     return this.#route(from, to) === undefined && !this.#holds(from, to);
   }
 
-  /** Calls `arrive` when the message reaches the server of `to`, unless the connection has ended by then. */
-  send(from: HostPlace, to: HostPlace, destination: Destination, payloadBytes: number, arrive: () => void): void {
-    const waiting = this.#waiting.get(destination) ?? { bytes: 0 };
-    const transit = { from, to, destination, waiting, bytes: payloadBytes + OVERHEAD_BYTES, arrive };
-    this.#waiting.set(destination, waiting);
-    waiting.bytes += transit.bytes;
-    this.#waitingBytes += transit.bytes;
+  /**
+   * Calls `arrive` when the message reaches the server of `to`, unless its line breaks. A message that a partition is
+   * going to hold joins that partition's backlog at once, so that it takes no room from others on the way.
+   */
+  send(from: HostPlace, to: HostPlace, payloadBytes: number, arrive: () => void): void {
+    const transit: Transit = { from, to, bytes: heldBytesOf(payloadBytes), backlog: null, arrive };
     const route = this.#route(from, to);
+    const backlog = this.#backlogOfPartition(transit) ?? route?.backlog;
+    if (backlog !== undefined) this.#join(backlog, transit);
     if (route === undefined) this.#leaveLine(transit);
-    else route.line.send(() => this.#leaveLine(transit));
-    if (this.#waitingBytes > WAITING_BYTES_MAX) this.#dropSlowest();
-  }
-
-  /** Discards everything that is waiting for a connection. Call this when the connection ends. */
-  discard(destination: Destination): void {
-    const waiting = this.#waiting.get(destination);
-    if (waiting === undefined) return;
-    this.#waiting.delete(destination);
-    this.#waitingBytes -= waiting.bytes;
-    for (const transit of this.#held) if (transit.waiting === waiting) this.#held.delete(transit);
+    else if (transit.arrive !== null) route.line.send(() => this.#leaveLine(transit));
   }
 
   #route(from: HostPlace, to: HostPlace): Route | undefined {
@@ -214,44 +223,107 @@ export class Routes {
   }
 
   #leaveLine(transit: Transit): void {
-    if (this.#waiting.get(transit.destination) !== transit.waiting) return;
-    if (this.#holds(transit.from, transit.to)) this.#held.add(transit);
-    else this.#deliver(transit);
+    const isSeparated = this.#stopAtPartition(transit);
+    if (transit.arrive === null) return;
+    if (isSeparated || this.#isReleasing) this.#held.add(transit);
+    else this.#remove(transit)?.();
   }
 
   #release(): void {
     this.#isReleasing = true;
-    for (const transit of this.#held) {
-      if (separates(this.#periods[0], transit.from, transit.to)) continue;
-      this.#held.delete(transit);
-      this.#deliver(transit);
-    }
+    for (const transit of this.#held) if (!this.#stopAtPartition(transit)) this.#remove(transit)?.();
     this.#isReleasing = false;
   }
 
-  #deliver({ waiting, bytes, arrive }: Transit): void {
-    waiting.bytes -= bytes;
-    this.#waitingBytes -= bytes;
-    arrive();
+  /** Moves the message to the backlog of the partition that is in its way. Returns false if there is none. */
+  #stopAtPartition(transit: Transit): boolean {
+    const backlog = transit.arrive === null ? undefined : this.#backlogOfPartition(transit);
+    if (backlog !== undefined && backlog !== transit.backlog) this.#join(backlog, transit);
+    return backlog !== undefined;
   }
 
-  #dropSlowest(): void {
-    const [slowest] = [...this.#waiting].reduce((one, other) => (other[1].bytes > one[1].bytes ? other : one));
-    this.discard(slowest);
-    slowest.dropAsSlow();
+  /** Of several partitions that separate two hosts, the oldest holds their messages. */
+  #backlogOfPartition({ from, to }: Transit): Backlog | undefined {
+    for (const { sides, counter } of this.#periods[0]?.partitions ?? []) {
+      const one = sideOf(sides, from);
+      const other = sideOf(sides, to);
+      if (one === undefined || other === undefined || one === other) continue;
+      const client = one.hasOnlyClients ? from.host : other.hasOnlyClients ? to.host : null;
+      const pair = sides.filter((side) => side === one || side === other);
+      const key = client ?? pair.reduce((sum, side) => sum * sides.length + sides.indexOf(side), 0);
+      const backlogs = this.#backlogs.get(counter.id) ?? new Map<string | number, Backlog>();
+      const backlog =
+        backlogs.get(key) ??
+        newBacklog(client === null ? { between: pair.map(({ names }) => names) } : { client }, counter);
+      this.#backlogs.set(counter.id, backlogs.set(key, backlog));
+      return backlog;
+    }
+    return undefined;
+  }
+
+  #join(backlog: Backlog, transit: Transit): void {
+    if (!transit.backlog?.counter) this.#countHit(transit);
+    leaveBacklog(transit);
+    transit.backlog = backlog;
+    backlog.transits.add(transit);
+    backlog.bytes += transit.bytes;
+    if (backlog.isBroken) this.#drop(backlog);
+    else if (backlog.bytes > HELD_BYTES_MAX) this.#break(backlog);
+  }
+
+  #countHit({ from, to }: Transit): void {
+    for (const partition of this.#periods[0]?.partitions ?? [])
+      if (isBetween(partition, from, to)) addTo(partition.counter, "hits");
+  }
+
+  /** A client connects again at once, and so do two servers that no partition separates. */
+  #break(backlog: Backlog): void {
+    backlog.isBroken = backlog.counter !== null && "between" in backlog.line;
+    this.#drop(backlog);
+    this.onBroken(backlog.line);
+  }
+
+  #drop({ counter, transits }: Backlog): void {
+    if (counter !== null) addTo(counter, "dropped", transits.size);
+    for (const transit of transits) this.#remove(transit);
+  }
+
+  /** Returns the function that delivers the message. */
+  #remove(transit: Transit): (() => void) | null {
+    const { arrive } = transit;
+    transit.arrive = null;
+    leaveBacklog(transit);
+    this.#held.delete(transit);
+    return arrive;
   }
 }
 
+const newBacklog = (line: BrokenLine, counter: HitCounter | null): Backlog => ({
+  line,
+  counter,
+  transits: new Set(),
+  bytes: 0,
+  isBroken: false,
+});
+
+function leaveBacklog(transit: Transit): void {
+  const { backlog } = transit;
+  if (backlog?.transits.delete(transit)) backlog.bytes -= transit.bytes;
+}
+
+const idsOf = (partitions: readonly Partition[]): number[] => partitions.map(({ counter }) => counter.id);
+
 const existsAt = ({ began, ended }: Lifetime, change: number): boolean => began <= change && change < ended;
 
-/** A host that is on no side of a partition reaches all sides. */
 const separates = (period: Period | undefined, one: HostPlace, other: HostPlace): boolean =>
-  period?.partitions.some((partition) => {
-    const side = sideOf(partition, one);
-    const otherSide = sideOf(partition, other);
-    return side !== undefined && otherSide !== undefined && side !== otherSide;
-  }) ?? false;
+  period?.partitions.some((partition) => isBetween(partition, one, other)) ?? false;
 
-const sideOf = (partition: Partition, { host, site }: HostPlace): Side | undefined =>
-  partition.find(({ hosts }) => hosts.includes(host)) ??
-  partition.find(({ sites }) => site !== null && sites.includes(site));
+/** A host that is on no side of a partition reaches all sides. */
+function isBetween({ sides }: Partition, one: HostPlace, other: HostPlace): boolean {
+  const side = sideOf(sides, one);
+  const otherSide = sideOf(sides, other);
+  return side !== undefined && otherSide !== undefined && side !== otherSide;
+}
+
+const sideOf = (sides: readonly Side[], { host, site }: HostPlace): Side | undefined =>
+  sides.find(({ hosts }) => hosts.includes(host)) ?? sides.find(({ sites }) => site !== null && sites.includes(site));

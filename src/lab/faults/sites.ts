@@ -115,8 +115,36 @@ export function amongNodes<F extends ScenarioFault<NodeId>>(
   return { type: "partition", sides: fault.sides.map(nodesOn) };
 }
 
-/** Returns the first of the sites that have the fewest nodes. `taken` has the site of each node. */
-export function emptiestSite(sites: readonly string[], taken: readonly (string | null)[]): string | undefined {
-  const sizeOf = (site: string): number => taken.filter((one) => one === site).length;
-  return sites.toSorted((one, other) => sizeOf(one) - sizeOf(other))[0];
+/** Returns the sides of the partitions that name a site or a client. */
+export const sidesOfHolding = (faults: readonly { readonly fault: Fault<NodeId> }[]): Sides[] =>
+  faults.flatMap(({ fault }) => (fault.type === "partition" && fault.holds === true ? [fault.sides] : []));
+
+/** What decides where a new node goes. */
+export interface SiteChoice {
+  readonly sites: readonly string[];
+  /** The present members. */
+  readonly nodeSites: ReadonlyMap<NodeId, string | null>;
+  readonly leader: NodeId | null;
+  readonly partitions: readonly Sides[];
+}
+
+/**
+ * Returns the site for a new node: the first of those with the fewest nodes. A site that a partition separates from the
+ * majority comes last, and one that it separates only from the leader comes before that.
+ */
+export function siteOfNewNode({ sites, nodeSites, leader, partitions }: SiteChoice): string | undefined {
+  const nodes = [...nodeSites.keys()];
+  const reaches = (site: string, node: NodeId): boolean =>
+    partitions.every((sides) => {
+      const sideOf = (name: string | null | undefined) => sides.find((side) => side.some((one) => one === name));
+      const own = sideOf(site);
+      const other = sideOf(node) ?? sideOf(nodeSites.get(node));
+      return own === undefined || other === undefined || own === other;
+    });
+  const rankOf = (site: string): number => {
+    if (2 * nodes.filter((node) => reaches(site, node)).length <= nodes.length) return 2;
+    return leader === null || reaches(site, leader) ? 0 : 1;
+  };
+  const sizeOf = (site: string): number => nodes.filter((node) => nodeSites.get(node) === site).length;
+  return sites.toSorted((one, other) => rankOf(one) - rankOf(other) || sizeOf(one) - sizeOf(other))[0];
 }

@@ -1,13 +1,17 @@
 /**
  * Formats a fault in the scenario language. `parse-fault.ts` reads the text back as the same fault, so a line from a
  * log or a timeline can be pasted into a scenario. Only the faults of an application's clients have no statement.
+ *
+ * The text is safe to print: the control characters in a client's name are escaped.
  */
+import { printable, printableJsonText } from "../../i18n/text-width.ts";
 import type { DiskFault, FaultLink, Filter, LinkCondition, ScenarioFault } from "./fault.ts";
 
 const lasting = (forMs: number | null): string => (forMs === null ? "" : ` for ${forMs}ms`);
 const list = (nodes: readonly string[]): string => nodes.join(" ");
 /** The name of a client may be any text. */
-const quoted = (name: string): string => (/^[A-Za-z_][\w-]*$/.test(name) ? name : JSON.stringify(name));
+const quoted = (name: string): string =>
+  /^[A-Za-z_][\w-]*$/.test(name) ? name : printableJsonText(JSON.stringify(name));
 const end = (node: string | null): string => node ?? "all";
 const percent = (part: number): string => `${Number((part * 100).toFixed(6))}%`;
 
@@ -91,7 +95,7 @@ export function faultText(fault: ScenarioFault<string>): string {
     case "brokerPause":
       return `broker pause${lasting(fault.forMs)}`;
     case "ofClient":
-      return `${fault.how.type} client ${fault.client}${fault.how.type === "delay" ? ` ${fault.how.ms}ms` : ""}`;
+      return `${fault.how.type} client ${printable(fault.client)}${fault.how.type === "delay" ? ` ${fault.how.ms}ms` : ""}`;
     case "clients":
       return fault.count === 0 ? "clients stop" : `clients ${fault.count}`;
   }

@@ -93,6 +93,9 @@ export interface Finding {
   readonly what: string;
 }
 
+/** A fault that is aimed at one kind of message. */
+export type AimedFault = Extract<ScenarioFault<string>, { readonly type: "block" | "hold" }>;
+
 export interface Backend {
   readonly kind: "simulator" | "live";
   /** The time since the scenario began. */
@@ -116,6 +119,10 @@ export interface Backend {
    * @throws UnsupportedAction if the backend cannot inject the fault
    */
   fault(fault: ScenarioFault<string>, forMs?: number): Promise<void>;
+  /** Returns how many messages a fault has struck. It must be the very object that `fault` was given. */
+  hitsOf(fault: AimedFault): number;
+  /** The sides of each partition in force that names a site or a client. */
+  readonly partitions: readonly (readonly (readonly string[])[])[];
   /** Returns the keys for which a client of `clients N` has had a write acknowledged. */
   loadKeys(): readonly string[];
   /** Starts the processes of named clients. The caller ends them. */

@@ -1,27 +1,32 @@
 /** Where the nodes of a scenario stand. A further node gets its site when it is added. */
-import { emptiestSite, nodeSitesOf, type Places, siteNamesOf } from "../faults/sites.ts";
-import { type ClusterView, UnsupportedAction } from "./backend.ts";
+import { nodeSitesOf, type Places, siteNamesOf, siteOfNewNode } from "../faults/sites.ts";
+import { type Backend, type ClusterView, UnsupportedAction } from "./backend.ts";
+import { leaderOf } from "./conditions.ts";
 import type { Scenario } from "./language/syntax.ts";
 
 export class NodeSites {
   readonly #sites: readonly string[];
   readonly #siteOf: Map<string, string>;
   readonly #ids: readonly string[];
+  readonly #backend: Pick<Backend, "partitions">;
 
-  constructor({ cluster: { layout }, nodes }: Scenario) {
+  constructor({ cluster: { layout }, nodes }: Scenario, backend: Pick<Backend, "partitions">) {
+    this.#backend = backend;
     this.#sites = siteNamesOf(layout ?? null);
     this.#siteOf = nodeSitesOf(layout ?? null);
     this.#ids = Array.from({ length: nodes }, (_, at) => `n${at + 1}`);
   }
 
-  /** Places a node that has never run in the site with the fewest members. Returns undefined if it places none. */
+  /** Places a node that has never run as `siteOfNewNode` says. Returns undefined if it places none. */
   place(id: string, view: ClusterView): string | undefined {
     if (!isReserve(id, view)) return undefined;
     const members = view.nodes.filter(({ membership }) => membership !== "none");
-    const site = emptiestSite(
-      this.#sites,
-      members.map((member) => this.#siteOf.get(member.id) ?? null),
-    );
+    const site = siteOfNewNode({
+      sites: this.#sites,
+      nodeSites: new Map(members.map((member) => [member.id, this.#siteOf.get(member.id) ?? null])),
+      leader: leaderOf(view)?.id ?? null,
+      partitions: this.#backend.partitions,
+    });
     if (site !== undefined) this.#siteOf.set(id, site);
     return site;
   }

@@ -10,11 +10,11 @@
 import type { OnLongSearch } from "../checkers/linearizability.ts";
 import type { ScenarioFault } from "../faults/fault.ts";
 import { WriteAudit } from "./audit.ts";
-import type { Backend, ClusterView, Finding } from "./backend.ts";
+import type { AimedFault, Backend, ClusterView, Finding } from "./backend.ts";
 import { LineChecks } from "./clients/line-checks.ts";
 import { NamedClients } from "./clients/named-clients.ts";
 import { Expectations } from "./expectations.ts";
-import type { Action, NodeName, Scenario, SourceLine, Statement } from "./language/syntax.ts";
+import type { NodeName, Scenario, SourceLine, Statement } from "./language/syntax.ts";
 import { ScenarioNames } from "./names.ts";
 import { NodeSites } from "./node-sites.ts";
 import { ScenarioOperations } from "./operations.ts";
@@ -50,7 +50,10 @@ export async function play(scenario: Scenario, backend: Backend, handlers: PlayH
   await backend.end(clients.keys);
   const failure = ofLines ?? foundAtTheEnd(scenario, backend, ofClients);
   if (failure !== null) return failedWith(failure);
-  return { failure, warnings: [...warningsOfText(scenario), ...player.warnings].sort((a, b) => a.line - b.line) };
+  const warnings = [...warningsOfText(scenario), ...player.warnings];
+  // A line that names an unknown node has its warning already, and that one gives the cause.
+  const misses = player.misses.filter(({ line }) => !warnings.some((warning) => warning.line === line));
+  return { failure, warnings: [...warnings, ...misses].sort((a, b) => a.line - b.line) };
 }
 
 function foundAtTheEnd(
@@ -76,6 +79,7 @@ class Play {
   readonly #timeline: Timeline;
   /** What the current line has left unchecked. */
   #unchecked: Unchecked[] = [];
+  readonly #aimed: (SourceLine & { readonly fault: AimedFault })[] = [];
 
   constructor(scenario: Scenario, backend: Backend, clients: NamedClients, handlers: PlayHandlers) {
     this.#clients = clients;
@@ -84,10 +88,16 @@ class Play {
     this.#timeline = new Timeline(backend);
     const writes = new WriteHistory();
     const onUnchecked: OnUnchecked = (unchecked) => void this.#unchecked.push(unchecked);
-    this.#names = new ScenarioNames(new NodeSites(scenario), onUnchecked);
+    this.#names = new ScenarioNames(new NodeSites(scenario, backend), onUnchecked);
     this.#expectations = new Expectations(backend, clients, this.#names, writes, onUnchecked);
     this.#operations = new ScenarioOperations(backend, clients, this.#names, writes);
     this.#audit = new WriteAudit(backend, this.#operations, writes, onUnchecked);
+  }
+
+  /** The warnings of the lines with `block` or `hold` that have struck nothing so far. */
+  get misses(): ScenarioWarning[] {
+    const missed = this.#aimed.filter(({ fault }) => this.#backend.hitsOf(fault) === 0);
+    return missed.map(({ line, text }) => ({ line, text, type: "noHits" }));
   }
 
   async run(statements: readonly Statement[]): Promise<ScenarioFailure | null> {
@@ -119,7 +129,7 @@ class Play {
       this.#unchecked = lateness === null ? [] : [lateness];
       this.#handlers.onStatement?.(statement, this.#backend.nowMs);
       if (this.#backend.refresh !== undefined) await this.#backend.refresh();
-      await this.#perform(statement.action);
+      await this.#perform(statement);
     } catch (error) {
       problem = lineProblemOf(error);
     }
@@ -132,7 +142,8 @@ class Play {
     await this.#backend.until(() => false, forMs);
   }
 
-  async #perform(action: Action): Promise<void> {
+  async #perform(statement: Statement): Promise<void> {
+    const { action } = statement;
     switch (action.type) {
       case "let":
         return this.#names.give(action.name, action.value, this.#backend.currentView());
@@ -151,16 +162,18 @@ class Play {
       case "operate":
         return this.#operations.perform(action);
       case "timed":
-        return this.#fault(action.fault, action.forMs);
+        return this.#fault(statement, action.fault, action.forMs);
       default:
-        return this.#fault(action);
+        return this.#fault(statement, action);
     }
   }
 
-  async #fault(named: ScenarioFault<NodeName>, forMs?: number): Promise<void> {
+  async #fault({ line, text, mayMiss }: Statement, named: ScenarioFault<NodeName>, forMs?: number): Promise<void> {
     const backend = this.#backend;
     const fault = this.#names.inFault(named, backend.currentView(), this.#clients.names);
     await backend.fault(fault, forMs);
+    if ((fault.type === "block" || fault.type === "hold") && !mayMiss) this.#aimed.push({ line, text, fault });
+    if (fault.type === "powerLoss" && backend.kind === "live") this.#unchecked.push({ type: "onlyCrash" });
     if (fault.type === "restart") await backend.until((now) => areBack(now, fault.nodes), RESTART_MS);
   }
 }

@@ -23,7 +23,11 @@ export type Unchecked =
   /** `followers` referred to no node. */
   | { readonly type: "noFollowers" }
   /** `let ... be term` ran while no node was running. */
-  | { readonly type: "noTerm" };
+  | { readonly type: "noTerm" }
+  /** A `block` or a `hold` has struck no message. */
+  | { readonly type: "noHits" }
+  /** A live cluster has played `power loss` as a crash. */
+  | { readonly type: "onlyCrash" };
 
 export type ScenarioWarning = SourceLine & Unchecked;
 

@@ -434,7 +434,7 @@ test("typing `quit` at the prompt exits with 0, even if a node has failed", asyn
   expect(await ended).toBe(0);
 });
 
-const ACTIVE = { id: 2, fault: { type: "crash", nodes: ["n2"] }, beganAtMs: 0, endsAtMs: null } as const;
+const ACTIVE = { id: 2, fault: { type: "crash", nodes: ["n2"] }, beganAtMs: 0, endsAtMs: null, hits: null } as const;
 
 describe("graft cluster shows no prompt", () => {
   test.each<[string, Parameters<typeof live>[0]]>([

@@ -159,7 +159,7 @@ describe("an invalid line is reported with its column and what was expected", ()
     ["drop held any", "1: drop needs the simulator"],
     ["duplicate held any", "1: duplicate needs the simulator"],
     ["power loss n2", "1: power loss needs the simulator"],
-    ["hold any", "1: hold needs the simulator"],
+    ["deliver held any", "1: deliver needs the simulator"],
     ["crash n1 force 3s", "16: expected the end of the line"],
     ["__proto__", '1: there is no command "__proto__".'],
   ])("%s", (line, sentence) => expect(errorText(line)).toContain(sentence));

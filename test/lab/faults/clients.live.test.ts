@@ -110,6 +110,51 @@ test("failNextWrite fails one write, before or after its execution, and affects 
   await worker.kv.put("healed", "1");
 });
 
+test("failNextWrite with a key strikes only a write that changes that key, and the timeline names the write", async () => {
+  const { cluster, worker, faults } = await start(LONG_TTL_MS);
+  const { kv } = worker;
+  const key = "订单/17";
+  const writes = {
+    [`its write to ${key},`]: () => kv.put(key, "1"),
+    [`its write to a, ${key},`]: () => kv.transact({ write: [{ put: "a", value: "1" }, { delete: key }] }),
+    [`its write to ${key}, which`]: () => kv.increment(key),
+    'its deletion of the prefix "订单/"': () => kv.deletePrefix("订单/"),
+  };
+  for (const [text, write] of Object.entries(writes)) {
+    await faults.failNextWrite({ executed: false, key });
+    await kv.put(`${key}0`, "1");
+    await kv.deletePrefix("other/");
+    await expect(write()).rejects.toMatchObject({ code: "UNCERTAIN" });
+    expect(cluster.timeline().split("\n").at(-1)).toContain(`client worker gets UNCERTAIN for ${text}`);
+  }
+  await kv.put(key, "1");
+  for (const wrong of ["", 17, null])
+    await expect(faults.failNextWrite({ executed: true, key: wrong })).rejects.toMatchObject({
+      code: "INVALID_OPTION",
+    });
+});
+
+test("the control characters in a client's name reach neither the timeline nor an error", async () => {
+  const { cluster } = await start(LONG_TTL_MS);
+  const name = "\x1b[31mweb\x9b\u202e";
+  const { kv } = await cluster.connect({ name });
+  await cluster.client(name).failNextWrite({ executed: false, key: name });
+  await kv.put(name, "1").catch(() => undefined);
+  await cluster.client(name).isolate();
+  await cluster.partition([name], ["n1"]);
+  await cluster.heal();
+  const refused = [
+    async () => cluster.client("nobody"),
+    () => cluster.partition(["nobody"], ["n1"]),
+    () => cluster.partition([name], [name]),
+  ];
+  const messages = await Promise.all(refused.map((call) => call().catch(({ message }) => message)));
+  for (const text of [cluster.timeline(), cluster.timeline({ language: "zh" }), ...messages]) {
+    expect(text).toContain("[31mweb");
+    expect(text).not.toMatch(/(?!\n)\p{Cc}|\u202e/u);
+  }
+});
+
 test.for(["embedded", "nats-server"] as const)(
   "with the %s broker, a client's connection stays slow or silent until it is healed",
   async (broker, { skip }) => {

@@ -2,6 +2,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { codeBlocksOf, read } from "../../docs/pages.ts";
 import { PAST_STEADY_TIMEOUT_MS, testFolder } from "../../support/live-cluster.ts";
 import { type Bench, becomes, faultBench, leads, nobody, SHORT_TIMEOUTS, sharedBench } from "./bench.ts";
 
@@ -145,4 +146,32 @@ test("blocking AppendEntries stops replication while heartbeats still arrive", a
   });
   await cluster.heal();
   await until(one, (report) => report.commitIndex > commitIndex);
+});
+
+test("a hold makes a write wait until it ends, and the list and the timeline give its hits", async () => {
+  const { cluster, leader, followers } = await healedBench();
+  const answers = cluster.link(null, leader);
+  await expect(cluster.link(null, null).hold("AppendEntriesAnswer")).rejects.toMatchObject({
+    code: "FAULT_BREAKS_QUORUM",
+  });
+  await expect(answers.hold("Answer")).rejects.toMatchObject({ code: "INVALID_OPTION" });
+  await cluster.link(null, followers[0]).block("TimeoutNow");
+  for (const kind of ["AppendEntriesAnswer", "HeartbeatAnswer"]) await answers.hold(kind, { force: true });
+  const [block, hold] = cluster.faults;
+  const write = cluster.node(leader).put("held", "1");
+  await expect.poll(() => hold.hits).toBeGreaterThanOrEqual(2);
+  const { entries, commitIndex } = await cluster.node(leader).log();
+  expect(commitIndex).toBeLessThan(entries.at(-1).index);
+  await cluster.heal();
+  await write;
+  expect(block.hits).toBe(0);
+  expect(cluster.timeline()).toContain(`healed: block TimeoutNow to ${followers[0]} (0 hits)`);
+  expect(cluster.timeline()).toContain(`healed: hold AppendEntriesAnswer to ${leader} (${hold.hits} hits)`);
+});
+
+test("the guide's test that holds one kind of message passes", async () => {
+  const { cluster } = await healedBench();
+  const { code } = codeBlocksOf(read("docs/testing.md")).find((block) => block.code.includes(".hold("));
+  const body = code.replace(/^import .*/, "");
+  await new Function("cluster", "expect", `return (async () => { ${body} })();`)(cluster, expect);
 });

@@ -1,7 +1,8 @@
 /** What one site learns of another. The same tests run on the embedded and the simulated broker, in virtual time. */
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { type BrokerSubscription, Router } from "../../../src/lab/broker/router.ts";
-import { type Partition, WAITING_BYTES_MAX } from "../../../src/lab/faults/routes.ts";
+import { countIn, HELD_BYTES_MAX, newHitCounter } from "../../../src/lab/faults/hits.ts";
+import type { BrokenLine, Partition } from "../../../src/lab/faults/routes.ts";
 import { Rng } from "../../../src/lab/rng.ts";
 import { SimulatedBroker } from "../../../src/lab/simulator/environment/broker.ts";
 import { EventLoop } from "../../../src/lab/simulator/environment/event-loop.ts";
@@ -11,6 +12,8 @@ import { DISCONNECTS } from "../../../src/lib/nats/subjects.ts";
 
 const LAYOUT = { sites: { eu: 1, us: 1, asia: 1 }, rttMs: { "eu:us": 80, "eu:asia": 200, "us:asia": 200 } };
 const MIB = 2 ** 20;
+const CLIENTS = ["web", "api"];
+const LARGE = "large".padEnd(MIB);
 const nothing = (): void => undefined;
 
 /** A connection. It logs the first word of each message, "no responders" for its own, and "dropped" at its end. */
@@ -24,19 +27,32 @@ interface Network {
   pass(ms: number): Promise<unknown>;
   connect(host: string, site: string | null): Connection;
   partition(...sides: string[][]): () => void;
+  readonly broken: BrokenLine[];
 }
 
 const firstWord = (bytes: Uint8Array): string => Buffer.from(bytes.subarray(0, 20)).toString().split(" ")[0];
 
-function embeddedNetwork(): Network & { router: Router } {
+function embeddedNetwork(): Network & { router: Router; partitions: Set<Partition> } {
   const router = new Router(100, () => 0);
   router.routes.setSites(LAYOUT);
   const partitions = new Set<Partition>();
+  const broken: BrokenLine[] = [];
+  const disconnects = new Map<string, () => void>();
+  router.routes.onBroken = (line) => broken.push(line) && "client" in line && disconnects.get(line.client)();
+  let lastId = 0;
   return {
     router,
+    partitions,
+    broken,
     pass: (ms) => vi.advanceTimersByTimeAsync(ms),
     partition(...sides) {
-      const partition = sides.map((names) => ({ hosts: names, sites: names }));
+      const sideOf = (names: string[]) => ({
+        names,
+        hosts: names,
+        sites: names,
+        hasOnlyClients: names.every((name) => CLIENTS.includes(name)),
+      });
+      const partition = { sides: sides.map(sideOf), counter: newHitCounter(++lastId) };
       router.routes.setPartitions([...partitions.add(partition)]);
       return () => partitions.delete(partition) && router.routes.setPartitions([...partitions]);
     },
@@ -47,11 +63,11 @@ function embeddedNetwork(): Network & { router: Router } {
         place: { host, site },
         deliver: (_, { bytes }) => log.push(firstWord(bytes)) > 0,
         unsubscribed: nothing,
-        dropAsSlow() {
-          log.push("dropped");
-          for (const one of subscriptions) router.remove(one);
-        },
       };
+      disconnects.set(host, () => {
+        log.push("dropped");
+        for (const one of subscriptions) router.remove(one);
+      });
       return {
         log,
         subscribe(subject, queue) {
@@ -96,10 +112,13 @@ function simulatedNetwork(): Network & { broker: SimulatedBroker } {
   const broker = new SimulatedBroker({ loop, rng, conditions, onDelivery: nothing });
   broker.disconnectEvents = { areSent: true, lateMs: 0.2 };
   broker.sites.set(LAYOUT);
+  const broken: BrokenLine[] = [];
+  broker.sites.onBroken = (line) => broken.push(line);
   return {
     broker,
+    broken,
     pass: (ms) => loop.run(loop.nowMs + ms),
-    partition: (...sides) => broker.sites.partition(sides),
+    partition: (...sides) => broker.sites.partition(sides, CLIENTS),
     connect(host, site) {
       broker.sites.place(host, site);
       const log: string[] = [];
@@ -134,6 +153,11 @@ async function twoSites(network: Network) {
     return from.log.length === before;
   };
   return { eu, us, unsubscribe, isKnown };
+}
+
+/** With what each message costs besides its payload, 64 of these exceed the limit of a line. */
+function flood(from: Connection, subject: string, count = HELD_BYTES_MAX / MIB): void {
+  for (let sent = 0; sent < count; sent++) from.publish(subject, LARGE);
 }
 
 describe.each([
@@ -234,25 +258,99 @@ describe.each([
     expect(local.log).toHaveLength(20);
   });
 
-  test("beyond the limit, the connection for which most is held ends, and gets none of it; others lose nothing", async () => {
+  test("at its limit a line between sites breaks: it loses all until it heals, and no connection ends", async () => {
     const network = newNetwork();
     const { eu, us } = await twoSites(network);
-    const modest = network.connect("modest", "us");
-    modest.subscribe("b");
-    await network.pass(200);
-    const heal = network.partition(["eu"], ["us"]);
-    eu.publish("b", "first");
-    const large = "large".padEnd(MIB);
-    for (let count = 1; count < WAITING_BYTES_MAX / MIB; count++) eu.publish("a", large);
+    const heal = network.partition(["eu"], ["us", "asia"]);
+    flood(eu, "a", 63);
     await network.pass(1000);
-    expect(us.log).toEqual([]);
-    eu.publish("a", large);
-    eu.publish("b", "last");
+    expect(network.broken).toEqual([]);
+    flood(eu, "a", 1);
+    eu.publish("a", "lost");
+    await network.pass(1000);
+    flood(eu, "a");
+    await network.pass(1000);
+    heal();
+    eu.publish("a", "healed");
+    await network.pass(1000);
+    expect([eu.log, us.log]).toEqual([[], ["healed"]]);
+    expect(network.broken).toEqual([{ between: [["eu"], ["us", "asia"]] }]);
+  });
+
+  test("a flood from an isolated site costs the other sites nothing, not even what another line holds", async () => {
+    const network = newNetwork();
+    const { eu, us } = await twoSites(network);
+    const asia = network.connect("far", "asia");
+    await network.pass(200);
+    const heal = network.partition(["eu"], ["us"], ["asia"]);
+    asia.publish("a", "held");
+    flood(eu, "a");
     await network.pass(1000);
     heal();
     await network.pass(1000);
-    expect([us.log, modest.log]).toEqual([["dropped"], ["first", "last"]]);
+    expect(us.log).toEqual(["held"]);
   });
+
+  test("the flood of a client that is cut off ends its own connection, and takes no room on its site's route", async () => {
+    const network = newNetwork();
+    const { eu: web, us } = await twoSites(network);
+    const heal = network.partition(["web"], ["eu", "us", "asia"]);
+    network.connect("neighbour", "eu").publish("a", "passes");
+    await network.pass(1);
+    flood(web, "a");
+    await network.pass(1000);
+    heal();
+    await network.pass(1000);
+    expect([web.log, us.log, network.broken]).toEqual([["dropped"], ["passes"], [{ client: "web" }]]);
+  });
+
+  test("a client that is cut off loses its connection to a flood for it, and another client on its side does not", async () => {
+    const network = newNetwork();
+    const { eu: web, us: api } = await twoSites(network);
+    const sender = network.connect("sender", "asia");
+    web.subscribe("b");
+    await network.pass(200);
+    const heal = network.partition(["web", "api"], ["eu", "us", "asia"]);
+    sender.publish("b", "kept");
+    flood(sender, "a");
+    await network.pass(1000);
+    heal();
+    await network.pass(1000);
+    expect([api.log, web.log, sender.log]).toEqual([["dropped"], ["kept"], []]);
+  });
+
+  test("a client on the side of a site keeps its connection when the line breaks", async () => {
+    const network = newNetwork();
+    const { eu: web } = await twoSites(network);
+    network.partition(["eu", "web"], ["us"]);
+    flood(web, "a");
+    await network.pass(1000);
+    expect([web.log, network.broken]).toEqual([[], [{ between: [["eu", "web"], ["us"]] }]]);
+  });
+
+  test("a route without a partition loses what is on it at its limit, and carries the next message", async () => {
+    const network = newNetwork();
+    const { eu, us } = await twoSites(network);
+    flood(eu, "a");
+    eu.publish("a", "next");
+    await network.pass(1000);
+    expect([us.log, network.broken]).toEqual([["next"], [{ between: [["eu"], ["us"]] }]]);
+  });
+});
+
+test("a partition counts each message that it stops once, and those that a broken line has lost", async () => {
+  const network = embeddedNetwork();
+  const { eu } = await twoSites(network);
+  eu.publish("a", "under way");
+  network.partition(["eu"], ["us"]);
+  const [{ counter }] = network.partitions;
+  const counts = () => [countIn(counter, "hits"), countIn(counter, "dropped")];
+  eu.publish("a", "held");
+  network.connect("far", "asia").publish("a", "passes");
+  await network.pass(1000);
+  expect(counts()).toEqual([2, 0]);
+  flood(eu, "a", 70);
+  expect(counts()).toEqual([72, 72]);
 });
 
 test("the embedded broker keeps an ended subscription only while some site may believe in it", async () => {

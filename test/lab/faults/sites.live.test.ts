@@ -98,3 +98,40 @@ test("add puts a node into the given site or else the emptiest, and a folder wit
   await cluster.close();
   await expect(startCluster({ sites: { eu: 2, us: 2 }, dataDir })).rejects.toMatchObject(invalid("dataDir"));
 });
+
+test("a flood in an isolated site breaks its line and ends no connection, and a new node avoids that site", async () => {
+  const { cluster, leader, events, event } = await faultBench({ sites: SITES });
+  const [far, near] = Object.keys(SITES).filter((site) => !cluster.site(site).nodeIds.includes(leader));
+  const connectIn = async (site: string, lines = "") => {
+    const client = await RawClient.connect(Number(new URL((await cluster.site(site).access()).nats.servers[0]).port));
+    onTestFinished(() => client.end());
+    await client.exchange(connectLine({ name: `raw-${site}` }) + lines);
+    return client;
+  };
+  const receiver = await connectIn(near, "SUB large 1\r\n");
+  const sender = await connectIn(far);
+  const flood = async () => {
+    const message = `PUB large ${2 ** 20}\r\n${"x".repeat(2 ** 20)}\r\n`;
+    for (let count = 0; count < 64; count++) await sender.exchange(message);
+  };
+  const from = events.length;
+  await cluster.site(far).isolate({ forMs: null });
+  await flood();
+  await event(({ type }) => type === "lineBroke");
+  expect(cluster.timeline()).toMatch(new RegExp(`the line between \\[${far}\\] and .* broke`));
+  expect(cluster.faults[0].hits).toBeGreaterThanOrEqual(64);
+
+  await cluster.remove(cluster.site(far).nodeIds[0]);
+  await cluster.add();
+  expect(cluster.site(far).nodeIds).toEqual([]);
+  await cluster.heal();
+  expect(cluster.timeline()).toMatch(/healed: partition .* hits, \d+ of them dropped/);
+  expect(await receiver.exchange("")).not.toContain("large");
+  expect(events.slice(from).filter(({ type }) => type === "leaderChange")).toEqual([]);
+
+  await cluster.partition([`raw-${far}`], Object.keys(SITES));
+  await flood().catch(() => undefined);
+  await event((one) => one.type === "lineBroke" && one.client === `raw-${far}`);
+  await expect(sender.exchange("")).rejects.toThrow();
+  await receiver.exchange("");
+});

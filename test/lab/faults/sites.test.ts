@@ -9,7 +9,7 @@ import { checkOptions } from "../../../src/lab/cluster/options.ts";
 import { completionOf } from "../../../src/lab/console/prompt-completion.ts";
 import { parsePromptLine } from "../../../src/lab/console/prompt-grammar.ts";
 import { parseProblemText } from "../../../src/lab/console/scenario-text.ts";
-import { amongNodes, nodeSitesOf } from "../../../src/lab/faults/sites.ts";
+import { amongNodes, nodeSitesOf, siteOfNewNode } from "../../../src/lab/faults/sites.ts";
 import { faultText } from "../../../src/lab/faults/write-fault.ts";
 import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
 import { resolvedFault } from "../../../src/lab/scenario/resolve.ts";
@@ -38,6 +38,7 @@ describe("the options of startCluster", () => {
     [{ sites, size: 3 }, "expected 5"],
     [{ sites, rttMs: { "eu:us": 80, "eu:asia": 80 } }, "nothing for us:asia"],
     [{ sites, rttMs: { "eu:mars": 80 } }, "got eu:mars"],
+    [{ sites: { EU: 2, US: 1 }, rttMs: { "eu:us": 80 } }, "the sites are EU, US"],
     [{ sites, rttMs: { "eu:eu": 80 } }, "got eu:eu"],
     [{ sites, rttMs: { "eu:us": 80, "us:eu": 90 } }, "each pair once"],
     [{ sites, rttMs: -1 }, "0 to 10000 ms"],
@@ -82,6 +83,22 @@ test("a forced fault of the network takes an unknown name only if it can be a no
   expect(cut("eu")).toThrow(expect.objectContaining({ code: "UNKNOWN_NODE" }));
 });
 
+test.each([
+  ["no partition", [], "n1", "asia"],
+  ["the emptiest site isolated", [[["asia"], ["eu", "us"]]], "n1", "eu"],
+  ["the old leader's site isolated", [[["asia"], ["eu", "us"]]], "n5", "eu"],
+  ["a site separated from the leader's alone", [[["asia"], ["eu"]]], "n1", "eu"],
+  ["a site separated from that of two followers", [[["asia"], ["eu"]]], "n3", "asia"],
+  ["a site separated from the leader by its id", [[["asia"], ["n3"]]], "n3", "eu"],
+  ["only a client isolated", [[["web"], ["eu", "us", "asia"]]], "n1", "asia"],
+  ["all sites isolated", [[["eu"], ["us"], ["asia"]]], null, "asia"],
+])(
+  "with %s, a new node joins the emptiest site that reaches a majority and the leader",
+  (_, partitions, leader, site) => {
+    expect(siteOfNewNode({ ...PLACES, leader, partitions })).toBe(site);
+  },
+);
+
 describe("graft cluster", () => {
   const parse = (args: string) => CLUSTER_COMMAND.parse(args.split(" "), { LANG: "en_US.UTF-8" });
 
@@ -90,7 +107,17 @@ describe("graft cluster", () => {
     expect(parse(args)).toMatchObject({ settings: { size: 5, layout: LAYOUT } });
   });
 
+  test("joins repeated --sites and repeated pairs of --rtt, and takes the last value of any other flag", () => {
+    const args = "--sites eu=2 --sites=us=2,asia=1 --rtt us:eu=80ms --rtt eu:asia=150,us:asia=150 --name a --name b";
+    expect(parse(args)).toMatchObject({ settings: { size: 5, layout: LAYOUT, name: "b" } });
+    for (const earlier of ["10ms", "a:b=10ms"])
+      expect(parse(`--sites a=1,b=2 --rtt ${earlier} --rtt 20ms`).settings.layout.rttMs).toEqual({ "a:b": 20 });
+  });
+
   test.each([
+    ["--sites eu=1 --sites eu=2", "eu is listed twice"],
+    ["--sites EU=2,US=1 --rtt eu:us=80ms", "as in --sites: EU, US"],
+    ["--sites 北京=3", "Latin letter (A-Z, a-z)"],
     ["--sites eu", '--sites cannot be "eu"'],
     ["--sites eu=1,eu=2", "eu is listed twice"],
     ["--sites n2=3", 'cannot be named "n2"'],

@@ -173,7 +173,7 @@ describe("a statement", () => {
       parseScenario(text)
         .statements.filter(({ only }) => only !== null)
         .map(({ line }) => line),
-    ).toEqual([2, 3, 4]);
+    ).toEqual([3]);
   });
 
   test("may use a name that an earlier `let` defined", () => {

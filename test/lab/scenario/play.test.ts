@@ -178,8 +178,8 @@ describe("the scenario player", () => {
 
   test("refuses a scenario that needs virtual time on a live cluster, before it runs any line", async () => {
     const backend = new FakeBackend("live");
-    expect(await outcomeOf("crash n1\nhold any", backend)).toBe(
-      "story:3: failed after 0.000 s: hold any\n  Only the simulator can do this.",
+    expect(await outcomeOf("crash n1\ndrop held any", backend)).toBe(
+      "story:3: failed after 0.000 s: drop held any\n  Only the simulator can do this.",
     );
     expect(backend.done).toEqual([]);
     expect(await outcomeOf("crash n1", backend)).toBe("passed");

@@ -26,9 +26,11 @@ describe("a scenario on sites", () => {
     expect(JSON.stringify(failure)).toContain(reason);
   });
 
-  test("adds a node to the site that a removal has emptied, and an earlier partition of that site takes it in", async () => {
+  test("adds a node to the site that a removal has emptied, unless a partition cuts that site off", async () => {
     const start = `${CLUSTER}, priority n1 5\nwait leader = n1 within 1m\nremove n3`;
-    expect(await failureOf(`${start}\npartition asia | eu\nadd n4 fails`)).toBeNull();
-    expect(await failureOf(`${start}\npartition asia | us\nadd n4`)).toBeNull();
+    // n1 and n4 are a majority only if n4 does not stand in asia.
+    const losesAsia = "heal\ncrash n2\nisolate asia\nwrite a = 1";
+    expect(await failureOf(`${start}\nadd n4\n${losesAsia} fails`)).toBeNull();
+    expect(await failureOf(`${start}\nisolate asia\nadd n4\n${losesAsia}`)).toBeNull();
   });
 });

@@ -15,7 +15,7 @@ function play(lines: string) {
 const QUEUE = "client a; client b; a locks x; begin b locks x; wait b waits for x";
 
 /** The last line of each gets the warning. */
-const UNCHECKED: Record<Unchecked["type"], readonly string[]> = {
+const UNCHECKED: Record<Exclude<Unchecked["type"], "onlyCrash">, readonly string[]> = {
   unknownNode: [
     "crash n5",
     "crash n5 for 1s",
@@ -59,6 +59,7 @@ const UNCHECKED: Record<Unchecked["type"], readonly string[]> = {
   ],
   noFollowers: ["crash followers; restart followers", "cluster of 1; wait leader; pause followers"],
   noTerm: ["crash all; let t be term"],
+  noHits: ["block RequestVote from follower", "hold TimeoutNow", "hold Heartbeat to leader for 1s"],
 };
 
 test.each(Object.entries(UNCHECKED).flatMap(([type, all]) => all.map((lines) => [type, lines])))(
@@ -75,6 +76,10 @@ test.each(Object.entries(UNCHECKED).flatMap(([type, all]) => all.map((lines) => 
 test.each([
   "partition n4; heal; add n4; expect n4 member",
   "add; expect n4 voter",
+  "block Heartbeat to follower for 300ms; wait 1s",
+  "hold Heartbeat; hold any; wait 300ms; release",
+  "power loss follower",
+  "try block TimeoutNow; after 1s try hold TimeoutNow for 1s",
   "let x be n4; add x; crash n4",
   "transfer n9 fails with UNKNOWN_NODE",
   "cluster of 3, formed by themselves; crash n4",
@@ -102,6 +107,19 @@ test.each([
   "clients 2; wait 300ms; crash followers for 12s; expect no acknowledged write lost",
 ])("a correct scenario passes without a warning: %s", async (lines) => {
   expect(await play(lines)).toMatchObject({ failure: null, warnings: [] });
+});
+
+test("a block that ends before its message is sent gets a warning, although a later one strikes", async () => {
+  const { warnings } = await play(
+    "wait 1s; block AppendEntries for 1ms; wait 1s; block AppendEntries to follower; put a 1",
+  );
+  expect(warnings).toMatchObject([{ type: "noHits", line: 4 }]);
+});
+
+test("a hold with a duration delivers its messages when that is over, and those of another hold stay", async () => {
+  const holds = "hold Heartbeat to follower for 200ms; hold AppendEntries to follower; put a 1; wait 150ms";
+  const then = "expect held Heartbeat; wait 100ms; expect no held Heartbeat; expect held AppendEntries";
+  expect(await play(`${holds}; ${then}`)).toMatchObject({ failure: null, warnings: [] });
 });
 
 test("an unknown node gets one warning, and the warnings are in the order of their lines", async () => {

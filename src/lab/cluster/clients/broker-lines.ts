@@ -5,6 +5,7 @@
 import { MessageChannel, type MessagePort, receiveMessageOnPort } from "node:worker_threads";
 import { within } from "../../../lib/platform/deadline.ts";
 import type { BrokerWorkerData, LineFaults, LineMessage } from "../../broker/protocol.ts";
+import type { BrokenLine } from "../../faults/routes.ts";
 
 /** Beyond this many names, the one that connected longest ago is forgotten. */
 const NAMES_MAX = 10_000;
@@ -16,6 +17,7 @@ export class BrokerLines {
   readonly #unacknowledged: (() => void)[] = [];
   #faults: LineFaults = { delays: new Map(), partitions: [] };
   #port: MessagePort | null = null;
+  onBroken: (line: BrokenLine) => void = () => undefined;
 
   /**
    * The names under which clients have connected. The port is read first, so a client that has
@@ -49,6 +51,7 @@ export class BrokerLines {
 
   #handle(message: LineMessage): void {
     if (message.type === "faultsSet") return this.#unacknowledged.shift()?.();
+    if (message.type === "broken") return this.onBroken(message.line);
     this.#names.delete(message.name);
     this.#names.add(message.name);
     const [oldest = ""] = this.#names;

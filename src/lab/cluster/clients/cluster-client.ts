@@ -1,15 +1,17 @@
 /** The methods with which a test breaks a client of its application. */
+import { checkedKey } from "../../../lib/client/values/kv-arguments.ts";
 import { invalidOption, isRecord } from "../../../lib/errors.ts";
 import { checkOptionNames } from "../../../lib/platform/unknown-options.ts";
 import type { LastingClientFault } from "../../faults/fault.ts";
 import type { Inject } from "../cluster-node.ts";
 import { asOptions, type Duration, durationOf, type FaultOptions, injectOptions } from "../faults/fault-api.ts";
+import type { WriteFault } from "./failing-writes.ts";
 
 /** @internal */
 export interface ClusterClientDeps {
   readonly inject: Inject;
   readonly expire: () => Promise<void>;
-  readonly failNextWrite: (executed: boolean) => void;
+  readonly failNextWrite: (fault: WriteFault) => void;
 }
 
 /**
@@ -64,14 +66,16 @@ export class ClusterClient {
 
   /**
    * Makes the client's next write to the store or the state machine fail with UNCERTAIN. `executed` says
-   * whether the write is made.
-   * @example await cluster.client("worker").failNextWrite({ executed: true });
+   * whether the write is made. With `key`, the fault waits for a write to that key. The timeline names the write.
+   * @example await cluster.client("worker").failNextWrite({ executed: true, key: "outbox/17" });
    */
-  async failNextWrite(options: { readonly executed: boolean }): Promise<void> {
-    checkOptionNames("failNextWrite", options, ["executed"]);
+  async failNextWrite(options: { readonly executed: boolean; readonly key?: string | undefined }): Promise<void> {
+    checkOptionNames("failNextWrite", options, ["executed", "key"]);
     const executed: unknown = isRecord(options) ? options.executed : undefined;
     if (typeof executed !== "boolean") throw invalidOption("executed", executed, "the boolean true or false");
-    this.#deps.failNextWrite(executed);
+    const { key } = options;
+    if (key !== undefined) checkedKey(key);
+    this.#deps.failNextWrite({ executed, key: key ?? null });
   }
 
   async #inject(how: LastingClientFault, forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {

@@ -16,13 +16,16 @@ import { connectNats } from "../../../lib/nats/connection.ts";
 import { abortable } from "../../../lib/platform/signals.ts";
 import type { ActiveFault } from "../../faults/active-fault.ts";
 import { GatedLink } from "../../faults/gated-link.ts";
+import type { HitCounter } from "../../faults/hits.ts";
 import type { Partition, Side } from "../../faults/routes.ts";
-import { siteNamesOf } from "../../faults/sites.ts";
+import { isNodeId, siteNamesOf } from "../../faults/sites.ts";
 import { SlowLine } from "../../faults/slow-line.ts";
 import { allOrFirstError } from "../all.ts";
+import { withPrintableNames } from "../faults/check-partition.ts";
 import type { FaultyClients } from "../faults/faulty-cluster.ts";
 import type { CheckedOptions } from "../options.ts";
 import { BrokerLines } from "./broker-lines.ts";
+import { FailingWrites } from "./failing-writes.ts";
 import { FaultySession } from "./faulty-session.ts";
 
 /** The name of the short connections on which leases are revoked. */
@@ -43,13 +46,12 @@ interface OpenClient {
 
 export class ClusterClients implements FaultyClients {
   readonly brokerLines = new BrokerLines();
+  readonly failingWrites = new FailingWrites();
   readonly isEmbedded: boolean;
   readonly #clusterName: string;
   readonly #sites: readonly string[];
   readonly #nodeConnection: RegExp;
   readonly #open = new Set<OpenClient>();
-  /** For each name, whether each of its next failing writes is executed. */
-  readonly #writeFaults = new Map<string, boolean[]>();
   /** Aborted when the cluster starts to close. */
   readonly #ending: AbortSignal;
   #delays = new Map<string, number>();
@@ -82,7 +84,7 @@ export class ClusterClients implements FaultyClients {
       const session = new FaultySession({
         inner: deps.client,
         revoke: (id) => revokeLease({ ...options, servers: nearServers }, given, id, this.#ending),
-        takeWriteFault: () => this.#writeFaults.get(name)?.shift(),
+        takeWriteFault: (write) => this.failingWrites.take(name, write),
       });
       const client: OpenClient = { name, session, line, pauses: [] };
       this.#open.add(client);
@@ -122,7 +124,7 @@ export class ClusterClients implements FaultyClients {
     if (known.includes(name)) return;
     const kind = part === "line" ? "a client that has connected" : "an open client of cluster.connect({ name })";
     const names = known.slice(0, NAMES_SHOWN_MAX).join(", ");
-    throw invalidOption("client", name, `the name of ${kind} (${names || "there is none"})`);
+    throw withPrintableNames(invalidOption("client", name, `the name of ${kind} (${names || "there is none"})`));
   }
 
   async expire(name: string): Promise<void> {
@@ -135,17 +137,11 @@ export class ClusterClients implements FaultyClients {
     await allOrFirstError(clients.map(({ session }) => session.pause()));
   }
 
-  failNextWrite(name: string, executed: boolean): void {
-    this.check(name, "session");
-    this.#writeFaults.set(name, [...(this.#writeFaults.get(name) ?? []), executed]);
-  }
-
-  forgetWriteFaults(): void {
-    this.#writeFaults.clear();
-  }
-
   /** The delays of one name add up. A client resumes when the last pause that has struck it has ended. */
-  async setFaults(faults: readonly ActiveFault[]): Promise<void> {
+  async setFaults(
+    faults: readonly ActiveFault[],
+    counterOf: (active: ActiveFault) => HitCounter | undefined,
+  ): Promise<void> {
     const delays = new Map<string, number>();
     for (const { fault } of faults) {
       if (fault.type !== "ofClient" || fault.how.type === "pause") continue;
@@ -158,9 +154,12 @@ export class ClusterClients implements FaultyClients {
       client.pauses = client.pauses.filter((pause) => faults.includes(pause));
       if (client.pauses.length === 0) client.session.resume();
     }
-    const partitions = faults.flatMap(({ fault }): Partition[] =>
-      fault.type === "partition" && fault.holds === true ? [fault.sides.map((side) => this.#sideOf(side))] : [],
-    );
+    const partitions = faults.flatMap((active): Partition[] => {
+      const { fault } = active;
+      const counter = counterOf(active);
+      if (fault.type !== "partition" || fault.holds !== true || counter === undefined) return [];
+      return [{ sides: fault.sides.map((side) => this.#sideOf(side)), counter }];
+    });
     await this.brokerLines.setFaults({ delays, partitions });
   }
 
@@ -171,6 +170,8 @@ export class ClusterClients implements FaultyClients {
       return this.#nodeConnection.test(ofNode) ? [name, ofNode, `${ofNode}-client`] : [name];
     };
     return {
+      names,
+      hasOnlyClients: !names.some((name) => isNodeId(name) || this.#sites.includes(name)),
       sites: names.filter((name) => this.#sites.includes(name)),
       hosts: names.filter((name) => !this.#sites.includes(name)).flatMap(connectionsOf),
     };

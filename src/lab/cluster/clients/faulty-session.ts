@@ -13,16 +13,16 @@ import { GraftError } from "../../../lib/errors.ts";
 import type { LinkWatcher } from "../../../lib/nats/link.ts";
 import { abortable } from "../../../lib/platform/signals.ts";
 import type { Target } from "../../../lib/raft/ports/client-listener.ts";
-import { isKvFormat } from "../../../lib/raft/ports/store.ts";
 import type { ClientProposal } from "../../../lib/wire/proposal.ts";
 import { extendedCommands, storeQueries } from "../../../lib/wire/store-codec.ts";
+import { type ClientWrite, machineWriteOf, storeWriteOf, type WriteFault } from "./failing-writes.ts";
 
 export interface FaultySessionDeps {
   readonly inner: ProposalClient;
   /** Ends a lease in the cluster, even if the client is cut off. */
   readonly revoke: (leaseId: string) => Promise<void>;
-  /** Returns whether the next write, which must fail, is executed. Returns undefined if it must not fail. */
-  readonly takeWriteFault: () => boolean | undefined;
+  /** Returns null if the write must not fail. */
+  readonly takeWriteFault: (write: ClientWrite) => WriteFault | null;
 }
 
 const RENEWED: Outcome = { index: 0, result: new Uint8Array() };
@@ -70,14 +70,15 @@ export class FaultySession implements ProposalClient {
 
   readonly query: ProposalClient["query"] = (...call) => this.#deps.inner.query(...call);
 
-  readonly execute: ProposalClient["execute"] = (...call) => this.#write(() => this.#deps.inner.execute(...call));
+  readonly execute: ProposalClient["execute"] = (command, options) =>
+    this.#write(machineWriteOf(command), () => this.#deps.inner.execute(command, options));
 
   submit(proposal: ClientProposal, target: Target = "machine", signal?: AbortSignal): Promise<Outcome> {
     const send = (): Promise<Outcome> => this.#deps.inner.submit(proposal, target, signal);
     if (target !== "machine" && concernsJobs(proposal.command)) return send().finally(() => this.#resumed(signal));
-    if (target === "machine" || isKvFormat(proposal.command)) return this.#write(send);
+    const write = target === "machine" ? machineWriteOf(proposal.command) : storeWriteOf(proposal.command);
+    if (write !== null) return this.#write(write, send);
     const command = extendedCommands.decode(proposal.command);
-    if (command?.transaction || command?.increment || command?.deletePrefix) return this.#write(send);
     // A client that closes waits for the answers to its commands.
     if (command?.revokeLease) this.resume();
     const outcome = send();
@@ -108,10 +109,10 @@ export class FaultySession implements ProposalClient {
     if (paused !== null) await abortable(new Promise<void>((resolve) => paused.waiting.push(resolve)), signal);
   }
 
-  async #write(send: () => Promise<Outcome>): Promise<Outcome> {
-    const executed = this.#deps.takeWriteFault();
-    if (executed === undefined) return await send();
-    if (executed) await send();
+  async #write(write: ClientWrite, send: () => Promise<Outcome>): Promise<Outcome> {
+    const fault = this.#deps.takeWriteFault(write);
+    if (fault === null) return await send();
+    if (fault.executed) await send();
     throw uncertain("failNextWrite has lost the answer");
   }
 

@@ -8,7 +8,7 @@ import { checkOptionNames } from "../../../lib/platform/unknown-options.ts";
 import { DRIFT_MAX, type NodeId } from "../../../lib/raft/core/types.ts";
 import type { InjectOptions } from "../../faults/active-fault.ts";
 import type { Fault, LinkCondition, ScenarioFault } from "../../faults/fault.ts";
-import { isLiveFault, isOfBroker, isOfNetwork, nodesOf } from "../../faults/kinds-of-fault.ts";
+import { actsOnMessages, isLiveFault, isOfBroker, nodesOf } from "../../faults/kinds-of-fault.ts";
 import { MESSAGE_KINDS } from "../../faults/message-kinds.ts";
 import { isNodeId } from "../../faults/sites.ts";
 import { checkFaultShape } from "./fault-shape.ts";
@@ -43,12 +43,13 @@ export function checkFault(fault: Fault<NodeId>, known: readonly NodeId[], force
   checkFaultShape(fault);
   if (fault.type === "partition") return;
   // A scenario may cut off a node that has not been added yet.
-  const mayCome = (node: NodeId): boolean => force && isOfNetwork(fault) && isNodeId(node);
+  const mayCome = (node: NodeId): boolean => force && actsOnMessages(fault) && isNodeId(node);
   for (const node of nodesOf(fault)) if (!mayCome(node) && !known.includes(node)) throw unknownNode(node, known);
   switch (fault.type) {
     case "link":
       return checkLinkCondition(fault.weather);
     case "block":
+    case "hold":
       return checkKind(fault.filter.kind);
     case "disk":
     case "ofClient":
@@ -76,6 +77,7 @@ export function checkFault(fault: Fault<NodeId>, known: readonly NodeId[], force
     case "cut":
     case "isolate":
     case "heal":
+    case "release":
     case "brokerStop":
     case "brokerPause":
       return;

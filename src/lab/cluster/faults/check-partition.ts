@@ -1,5 +1,6 @@
 /** Decides what the names in a partition mean: nodes, sites or clients. */
-import { invalidOption } from "../../../lib/errors.ts";
+import { printable } from "../../../i18n/text-width.ts";
+import { GraftError, invalidOption } from "../../../lib/errors.ts";
 import { unknownNode } from "../../../lib/node/worker/node-handle.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { Fault } from "../../faults/fault.ts";
@@ -8,6 +9,10 @@ import { isNodeId, onTwoSides, type Places } from "../../faults/sites.ts";
 type PartitionFault = Extract<Fault<NodeId>, { type: "partition" }>;
 
 const NAMES_SHOWN_MAX = 150;
+
+/** The name of a client may be any text, so an error that quotes one has its control characters escaped. */
+export const withPrintableNames = ({ code, message, values }: GraftError): GraftError =>
+  new GraftError(code, printable(message), values);
 
 export interface PartitionNames extends Places {
   /** Only the embedded broker can hold a client's messages for some receivers and not for others. */
@@ -33,18 +38,19 @@ function meaningOf(name: string, names: PartitionNames, force: boolean): "node" 
       throw invalidOption("sides", name, `a name with one meaning, not a ${meaning} and a client`, {
         reason: "twoMeanings",
       });
-    if (!isEmbedded) throw invalidOption("sides", name, "only nodes on a real nats-server, and this is a client");
+    if (!isEmbedded)
+      throw withPrintableNames(invalidOption("sides", name, "only nodes on a real nats-server, and this is a client"));
     return "client";
   }
   if (meaning !== null) return meaning;
   if (force && isNodeId(name)) return "node";
-  throw unknownNode(name, [...nodeSites.keys(), ...sites, ...clients].slice(0, NAMES_SHOWN_MAX));
+  throw withPrintableNames(unknownNode(name, [...nodeSites.keys(), ...sites, ...clients].slice(0, NAMES_SHOWN_MAX)));
 }
 
 /** Checks that there are at least two non-empty sides and that no node is on two of them. */
 function checkSides(sides: PartitionFault["sides"]): void {
   const twice = onTwoSides(sides);
-  if (twice !== undefined) throw invalidOption("sides", twice, "each node on one side");
+  if (twice !== undefined) throw withPrintableNames(invalidOption("sides", twice, "each node on one side"));
   if (sides.length < 2 || sides.some((side) => side.length === 0))
     throw invalidOption("sides", sides.length, "two or more, of one node or more each");
 }

@@ -180,9 +180,26 @@ export class LinkFaults {
    * loses only its `RequestVoteAnswer` messages can keep the cluster without a leader until the fault ends, because
    * each of its requests resets the voters' election timers.
    */
-  async block(kind: string, forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
-    for (const { from, to } of this.#links)
-      await this.#do({ type: "block", filter: { kind, from, to } }, forMs, options);
+  block(kind: string, forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
+    return this.#aim("block", kind, forMs, options);
+  }
+
+  /**
+   * Keeps all messages of one kind back, and delivers them in order when the fault ends. The kinds are those of
+   * `block`. At most 64 MiB are held for one node, and further messages are dropped.
+   * @example await cluster.link("n1", "n2").hold("AppendEntries");
+   */
+  hold(kind: string, forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
+    return this.#aim("hold", kind, forMs, options);
+  }
+
+  async #aim(
+    type: "block" | "hold",
+    kind: string,
+    forMs?: Duration | FaultOptions,
+    options?: FaultOptions,
+  ): Promise<void> {
+    for (const { from, to } of this.#links) await this.#do({ type, filter: { kind, from, to } }, forMs, options);
   }
 
   #setCondition(condition: LinkCondition, forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {

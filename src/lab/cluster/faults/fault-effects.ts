@@ -28,11 +28,13 @@ export class FaultEffects {
   /** Sends each node its faults. Paused nodes cannot respond, so they are not awaited. */
   async distribute(): Promise<void> {
     const { nodeIds } = this.#cluster;
-    const faults = this.#closing.aborted ? [] : this.#list.all.map(({ fault }) => fault);
+    const all = this.#closing.aborted ? [] : this.#list.all;
+    const faults = all.map(({ fault }) => fault);
+    const counters = all.map((active) => this.#list.counterOf(active));
     const paused = new Set(faults.flatMap((fault) => (fault.type === "pause" ? fault.nodes : [])));
     await allOrFirstError(
       nodeIds.map(async (id) => {
-        const delivery = this.#cluster.faultyNode(id).setFaults(planFor(id, faults));
+        const delivery = this.#cluster.faultyNode(id).setFaults(planFor(id, faults, counters));
         if (paused.has(id)) delivery.catch(() => undefined);
         else await delivery;
       }),
@@ -76,7 +78,8 @@ export class FaultEffects {
 
   /** The clients of a closing cluster have no faults, so that they can close at once. */
   settleClients(): Promise<void> {
-    return this.#cluster.clients.setFaults(this.#closing.aborted ? [] : this.#list.listed);
+    const faults = this.#closing.aborted ? [] : this.#list.listed;
+    return this.#cluster.clients.setFaults(faults, (active) => this.#list.counterOf(active));
   }
 
   /** Undoes the effects that would delay the close. Call it after `closing` has aborted. */

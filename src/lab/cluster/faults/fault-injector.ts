@@ -300,6 +300,8 @@ export class FaultInjector {
         return this.#restartBroker(fault);
       case "heal":
         return this.#endAll(isOfNetwork);
+      case "release":
+        return this.#endAll(({ type }) => type === "hold");
     }
   }
 

@@ -4,18 +4,24 @@
  * A fault is listed unless a later one hides it (`node-plan.ts`). Invariant: the listener is told each time that a
  * fault enters or leaves the list, so the events of a cluster always add up to `Cluster.faults`.
  */
+import { inspect } from "node:util";
 import { invalidOption, isRecord } from "../../../lib/errors.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { Timer } from "../../../lib/raft/ports/clock.ts";
 import type { ActiveFault } from "../../faults/active-fault.ts";
 import type { Fault } from "../../faults/fault.ts";
+import { countIn, type HitCounter, newHitCounter } from "../../faults/hits.ts";
+import { actsOnMessages } from "../../faults/kinds-of-fault.ts";
 import { hides } from "../../faults/node-plan.ts";
 
 export interface FaultListener {
   /** Called when a fault enters the list. `hasReturned` is true if a later fault has hidden it until now. */
   onListed(active: ActiveFault, hasReturned: boolean): void;
-  /** Called when a fault leaves the list. `isHidden` is true if the fault has not ended. */
-  onUnlisted(active: ActiveFault, isHidden: boolean): void;
+  /**
+   * Called when a fault leaves the list. `isHidden` is true if the fault has not ended. `dropped` is the number of
+   * messages that it has lost because it held too much.
+   */
+  onUnlisted(active: ActiveFault, isHidden: boolean, dropped: number): void;
 }
 
 export type FaultTest = (fault: Fault<NodeId>) => boolean;
@@ -28,6 +34,7 @@ export class FaultList {
   readonly #everAnnounced = new WeakSet<ActiveFault>();
   /** For each fault that ends by itself, the timer that waits for its end. */
   readonly #timers = new Map<number, Timer>();
+  readonly #counters = new WeakMap<ActiveFault, HitCounter>();
   #lastId = 0;
 
   constructor(listener: FaultListener) {
@@ -47,6 +54,11 @@ export class FaultList {
   /** Includes the hidden faults. */
   matching(which: FaultTest): readonly ActiveFault[] {
     return this.all.filter(({ fault }) => which(fault));
+  }
+
+  /** Returns undefined unless the fault acts on messages. */
+  counterOf(active: ActiveFault): HitCounter | undefined {
+    return this.#counters.get(active);
   }
 
   has({ id }: ActiveFault): boolean {
@@ -71,7 +83,7 @@ export class FaultList {
     const beganAtMs = Date.now();
     this.#lastId += 1;
     const endsAtMs = lifetimeMs === null ? null : beganAtMs + lifetimeMs;
-    const active: ActiveFault = { id: this.#lastId, fault, beganAtMs, endsAtMs };
+    const active = this.#withHits({ id: this.#lastId, fault, beganAtMs, endsAtMs });
     this.#active.set(active.id, active);
     const timer = startTimer(active);
     if (timer !== null) this.#timers.set(active.id, timer);
@@ -82,7 +94,9 @@ export class FaultList {
   /** Removes the faults in one step, so that none of them returns in between. Returns those that had not ended yet. */
   remove(faults: readonly ActiveFault[]): readonly ActiveFault[] {
     const removed = faults.filter((active) => this.has(active));
-    for (const { id } of removed) {
+    for (const active of removed) {
+      const { id } = active;
+      this.#stopCounting(active);
       this.#timers.get(id)?.cancel();
       this.#timers.delete(id);
       this.#active.delete(id);
@@ -96,6 +110,31 @@ export class FaultList {
     this.#timers.clear();
   }
 
+  /** `hits` is a getter, so that an entry which a test has kept stays up to date. `console.log` shows its value. */
+  #withHits(entry: Omit<ActiveFault, "hits">): ActiveFault {
+    if (!actsOnMessages(entry.fault)) return { ...entry, hits: null };
+    const countHits = (): number => this.#countOf(active, "hits");
+    const active: ActiveFault = {
+      ...entry,
+      get hits() {
+        return countHits();
+      },
+    };
+    this.#counters.set(active, newHitCounter(entry.id));
+    return Object.defineProperty(active, inspect.custom, { value: () => ({ ...active }) });
+  }
+
+  #countOf(active: ActiveFault, count: "hits" | "dropped"): number {
+    const counter = this.#counters.get(active);
+    return counter === undefined ? 0 : countIn(counter, count);
+  }
+
+  /** The threads learn of a fault's end a moment later, so its counts are copied to memory that they do not share. */
+  #stopCounting(active: ActiveFault): void {
+    const counter = this.#counters.get(active);
+    if (counter !== undefined) this.#counters.set(active, { ...counter, cells: Uint32Array.from(counter.cells) });
+  }
+
   #isListed(active: ActiveFault): boolean {
     return this.has(active) && !this.all.some((later) => later.id > active.id && hides(later.fault, active.fault));
   }
@@ -105,7 +144,7 @@ export class FaultList {
     for (const active of this.#announced) {
       if (this.#isListed(active)) continue;
       this.#announced.delete(active);
-      this.#listener.onUnlisted(active, this.has(active));
+      this.#listener.onUnlisted(active, this.has(active), this.#countOf(active, "dropped"));
     }
     for (const active of this.#active.values()) {
       if (this.#announced.has(active) || !this.#isListed(active)) continue;

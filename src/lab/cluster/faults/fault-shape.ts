@@ -50,6 +50,7 @@ const kind = satisfying((value) => typeof value === "string" || value === null, 
 const nodes = listOf(node, "an array of node ids");
 const name = satisfying((value) => typeof value === "string", "a node id, a site or a client");
 const side = listOf(name, 'an array for each side, such as ["n1", "n2"] or ["eu"]');
+const filter = objectWith({ kind, from: nodeOrAny, to: nodeOrAny });
 const links = listOf(objectWith({ from: nodeOrAny, to: nodeOrAny }), "an array of objects with from and to");
 
 const LINK_CONDITIONS: Record<LinkCondition["type"], Fields> = {
@@ -85,7 +86,9 @@ const FAULTS: Record<Fault<NodeId>["type"], Fields> = {
   cut: { links },
   link: { links, weather: variantOf(LINK_CONDITIONS) },
   partition: { sides: listOf(side, "arrays of node ids, sites and clients") },
-  block: { filter: objectWith({ kind, from: nodeOrAny, to: nodeOrAny }) },
+  block: { filter },
+  hold: { filter },
+  release: {},
   ofClient: { how: variantOf({ isolate: {}, pause: {}, delay: { ms: number } }) },
   heal: {},
   broker: { downMs: number },

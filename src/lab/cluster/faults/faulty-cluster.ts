@@ -8,6 +8,7 @@ import type { NodeHandle } from "../../../lib/node/worker/node-handle.ts";
 import { within } from "../../../lib/platform/deadline.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { ActiveFault } from "../../faults/active-fault.ts";
+import type { HitCounter } from "../../faults/hits.ts";
 import type { NodeFaults } from "../../faults/node-faults.ts";
 import type { Places } from "../../faults/sites.ts";
 import { faultText } from "../../faults/write-fault.ts";
@@ -44,7 +45,7 @@ export interface FaultyClients {
   /** Pauses the clients of this name that are open now, until `setFaults` no longer includes `fault`. */
   pause(name: string, fault: ActiveFault): Promise<void>;
   /** Takes all active faults of the cluster. */
-  setFaults(faults: readonly ActiveFault[]): Promise<void>;
+  setFaults(faults: readonly ActiveFault[], counterOf: (active: ActiveFault) => HitCounter | undefined): Promise<void>;
 }
 
 export interface FaultyBroker {
@@ -138,8 +139,9 @@ export const faultyCluster = (
     const returned = hasReturned ? { returnedAtMs: Date.now() } : {};
     emit({ type: "faultBegan", statement: faultText(active.fault), active, ...returned });
   },
-  onUnlisted(active, isHidden) {
-    emit({ type: "faultEnded", statement: faultText(active.fault), active, ...(isHidden && { isHidden }) });
+  onUnlisted(active, isHidden, dropped) {
+    const details = { ...(isHidden && { isHidden }), ...(dropped > 0 && { dropped }) };
+    emit({ type: "faultEnded", statement: faultText(active.fault), active, ...details });
   },
   onStaysDown(node, reason) {
     const error = isGraftError(reason) ? reason : new GraftError("NODE_STOPPED", String(reason), { node });

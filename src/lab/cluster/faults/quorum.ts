@@ -2,7 +2,8 @@
  * Decides whether a cluster still has a quorum. It does if some working node has links in both directions to enough
  * other working nodes to form a majority. A node works if it is running, not paused, connected and able to write.
  *
- * A link counts as broken if it loses all messages of a kind that is needed to elect a leader, to keep it or to commit.
+ * A link counts as broken if it loses or holds all messages of a kind that is needed to elect a leader, to keep it or
+ * to commit.
  *
  * A fault is judged over its whole duration, and a node with a new disk counts as lost until it votes.
  */
@@ -90,6 +91,8 @@ function stops(fault: Fault<NodeId>, node: NodeId): boolean {
     case "isolate":
     case "link":
     case "block":
+    case "hold":
+    case "release":
     case "heal":
     case "broker":
     case "brokerStop":

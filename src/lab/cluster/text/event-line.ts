@@ -62,6 +62,11 @@ function sentence(language: Language, event: Exclude<ClusterEvent, { type: "clus
       return translate("line.nodeGivenUp", { node: event.node, error: operatingErrorMessage(language, event.error) });
     case "brokerDied":
       return translate("line.brokerDied", { reason: printable(event.reason) });
+    case "lineBroke": {
+      if ("client" in event) return translate("line.clientLineBroke", { client: printable(event.client) });
+      const [one = "", other = ""] = event.between.map((side) => printable(side.join(" ")));
+      return translate("line.lineBroke", { one, other });
+    }
     case "nodeRemoved":
       return translate("line.nodeRemoved", { node: event.node });
     case "nodeReadmitted":
@@ -92,9 +97,16 @@ function faultSentence(
     active,
     isHidden,
     returnedAtMs,
+    dropped,
   }: Extract<ClusterEvent, { type: "faultBegan" | "faultEnded" }>,
 ): string {
-  if (type === "faultEnded") return translate(isHidden ? "line.faultHidden" : "line.faultEnded", { fault });
+  if (isHidden) return translate("line.faultHidden", { fault });
+  if (type === "faultEnded") {
+    const { hits } = active;
+    if (hits === null) return translate("line.faultEnded", { fault });
+    if (dropped === undefined) return translate("line.faultEndedHits", { fault, hits });
+    return translate("line.faultEndedDropped", { fault, hits, dropped });
+  }
   if (returnedAtMs !== undefined) return translate("line.faultReturned", { fault });
   const statesDuration = "forMs" in active.fault || "downMs" in active.fault;
   if (active.endsAtMs === null || statesDuration) return translate("line.faultBegan", { fault });
@@ -116,7 +128,7 @@ const stateChangeSentence = (translate: Translate, event: Extract<ClusterEvent, 
 function styleOf(event: ClusterEvent): Style {
   if (event.type === "leaderChange") return "green";
   if (event.type === "nodeHung" || event.type === "nodeGivenUp" || event.type === "brokerDied") return "red";
-  if (event.type === "faultBegan") return "yellow";
+  if (event.type === "faultBegan" || event.type === "lineBroke") return "yellow";
   if ((event.type === "nodeStopped" || event.type === "nodeReadmitted") && event.error !== null) return "red";
   return "plain";
 }

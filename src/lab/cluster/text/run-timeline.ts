@@ -11,6 +11,7 @@ import { type Translate, translatorFor } from "../../../i18n/messages.ts";
 import { printable } from "../../../i18n/text-width.ts";
 import type { GraftEvents } from "../../../lib/client/monitor/monitor.ts";
 import type { Index, NodeId, Term } from "../../../lib/raft/core/types.ts";
+import type { ClientWrite } from "../clients/failing-writes.ts";
 import type { ClusterEvent } from "../events.ts";
 import type { HandlerError } from "../lab-protocol.ts";
 import { eventLine, noteLine } from "./event-line.ts";
@@ -23,6 +24,8 @@ const ENTRIES_MAX = 1000;
  */
 const LOSSES_MS = 100;
 const LOSSES_NAMED_MAX = 5;
+/** The line of a failed transaction names this many of its keys. */
+const KEYS_NAMED_MAX = 5;
 /** The lines of a stack begin where the text of a line does. */
 const INDENT = " ".repeat(10);
 
@@ -99,6 +102,12 @@ export class RunTimeline {
   /** Records a fault that is done at once, and therefore causes no event. */
   struck(fault: string): void {
     this.#note((translate) => translate("line.faultBegan", { fault: printable(fault) }));
+  }
+
+  /** Records the write that `failNextWrite` has struck. */
+  writeFailed(client: string, write: ClientWrite, executed: boolean): void {
+    const key = executed ? "timeline.writeFailed.executed" : "timeline.writeFailed.notExecuted";
+    this.#note((translate) => printable(translate(key, { client, write: writeText(translate, write) })));
   }
 
   handlerThrew(node: NodeId, error: HandlerError): void {
@@ -195,6 +204,18 @@ function entryText(language: Language, entry: Entry): string {
     case "losses":
       return line(lossesText(translate, printable(entry.client), entry));
   }
+}
+
+function writeText(translate: Translate, write: ClientWrite): string {
+  if (write.type === "prefix") return translate("timeline.write.prefix", { prefix: write.prefix });
+  if (write.type === "command")
+    return write.name === null
+      ? translate("timeline.write.bytes")
+      : translate("timeline.write.command", { name: write.name });
+  const { keys } = write;
+  if (keys.length === 0) return translate("timeline.write.noKeys");
+  const names = keys.slice(0, KEYS_NAMED_MAX).join(", ") + (keys.length > KEYS_NAMED_MAX ? ", …" : "");
+  return translate("timeline.write.keys", { names });
 }
 
 function lossesText(translate: Translate, client: string, { first, names, count }: Losses): string {

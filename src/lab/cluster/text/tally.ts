@@ -62,6 +62,7 @@ export function tallied(tally: RunTally, event: ClusterEvent, atMs: number): Run
     case "nodeRemoved":
     case "nodeReadmitted":
     case "brokerDied":
+    case "lineBroke":
     case "faultBegan":
     case "faultEnded":
     case "clusterStopped":

@@ -78,8 +78,10 @@ function needCluster(cursor: TokenCursor, names: Names): ScenarioCluster {
 function needStatement(cursor: TokenCursor, names: Names): Statement {
   if (cursor.next.text === "cluster") cursor.fail("noSecondCluster");
   const due = takeDue(cursor);
+  const mayMiss = ["block", "hold"].includes(cursor.afterNext.text) && cursor.take("try");
   const action = needAction(cursor, names);
-  return { line: cursor.line, text: cursor.text.trim(), due, action, only: onlyOf(action) };
+  const { line, text } = cursor;
+  return { line, text: text.trim(), due, action, only: onlyOf(action), ...(mayMiss && { mayMiss }) };
 }
 
 function takeDue(cursor: TokenCursor): Statement["due"] {
@@ -141,7 +143,7 @@ function give(cursor: TokenCursor, names: Names): Action {
   return { type: "let", name, value: cursor.needType("node", "word").text };
 }
 
-/** A live cluster cannot hold messages or show its logs, and is already formed when its scenario begins. */
+/** A live cluster cannot show its held messages or its logs, and is already formed when its scenario begins. */
 const SIMULATED_CONDITIONS: readonly ScenarioCondition["type"][] = ["held", "entry", "forming"];
 
 function onlyOf(action: Action): Statement["only"] {

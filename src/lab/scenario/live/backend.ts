@@ -16,10 +16,13 @@ import { type Cluster, startChecked } from "../../cluster/cluster.ts";
 import { firstIds } from "../../cluster/cluster-nodes.ts";
 import type { ClusterEvent } from "../../cluster/events.ts";
 import { type CheckedOptions, checkOptions } from "../../cluster/options.ts";
+import type { ActiveFault } from "../../faults/active-fault.ts";
 import type { ScenarioFault } from "../../faults/fault.ts";
+import { sidesOfHolding } from "../../faults/sites.ts";
 import { Rng } from "../../rng.ts";
 import type { ClientHost } from "../../workload/clients/process.ts";
 import {
+  type AimedFault,
   type Backend,
   type ClusterView,
   type Finding,
@@ -73,6 +76,8 @@ class LiveBackend implements Backend {
   readonly #history = new KvHistory();
   readonly #wakes = new Set<() => void>();
   readonly #found: Finding[] = [];
+  /** The cluster's entry of each fault that has begun. */
+  readonly #entries = new Map<ScenarioFault<string>, ActiveFault>();
   #view: LiveView | null = null;
   #cluster: Cluster | null = null;
   #watch: SentinelWatch | null = null;
@@ -103,7 +108,10 @@ class LiveBackend implements Backend {
       () => this.#wake(),
     );
     this.#view = view;
-    const checked = this.#checked(options, (event) => view.handle(event));
+    const checked = this.#checked(options, (event) => {
+      if (event.type === "faultBegan") this.#entries.set(event.active.fault, event.active);
+      view.handle(event);
+    });
     const cluster = await startChecked(checked);
     this.#cluster = cluster;
     const { nats } = await cluster.access();
@@ -161,6 +169,14 @@ class LiveBackend implements Backend {
       throw new UnsupportedAction("a partition that names a client needs the embedded broker");
     await this.#playing.faults.perform(fault, forMs);
     await this.refresh();
+  }
+
+  hitsOf(fault: AimedFault): number {
+    return this.#entries.get(fault)?.hits ?? 0;
+  }
+
+  get partitions(): Backend["partitions"] {
+    return sidesOfHolding(this.#playing.cluster.faults);
   }
 
   loadKeys(): readonly string[] {

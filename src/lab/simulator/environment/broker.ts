@@ -85,7 +85,9 @@ export class SimulatedBroker implements LinkServer {
 
   constructor(options: SimulatedBrokerOptions) {
     this.options = options;
-    this.sites = new SimulatedSites(options.loop.timers);
+    this.sites = new SimulatedSites(options.loop.timers, (client) => {
+      for (const link of this.linksOf(client)) link.dropAsSlow();
+    });
     const { rng } = options;
     this.disconnectEvents = { areSent: !rng.chance(0.2), lateMs: rng.chance(0.2) ? 2_000 : 2 };
   }
@@ -205,7 +207,6 @@ export class SimulatedBroker implements LinkServer {
   /** Drops the subscriptions of a connection until it reconnects. */
   forget(link: SimulatedLink): void {
     this.#end((one) => one.link === link);
-    this.sites.routes.discard(link);
   }
 
   #end(isGone: (one: Subscribed) => boolean): void {
@@ -252,7 +253,7 @@ export class SimulatedBroker implements LinkServer {
     const { sites } = this;
     const isOpen = (): boolean => lifetime.ended === Infinity;
     if (isOpen())
-      sites.routes.send(sites.placeOf(from), sites.placeOf(link.name), link, bytes.length, () => isOpen() && arrive());
+      sites.routes.send(sites.placeOf(from), sites.placeOf(link.name), bytes.length, () => isOpen() && arrive());
   }
 
   /** Selects all plain subscribers and one member of each queue group. */

@@ -3,13 +3,14 @@
  *
  * A held message arrives only when it is released, at the process that has the receiver's name at that time. A delayed
  * frame is forwarded early if the fault that delays it ends, as on a live cluster. Presence frames and client frames
- * are not Raft messages, and are never held or blocked.
+ * are not Raft messages, and are never held or blocked. A message for a node for which too much is held is dropped.
  */
 
 import type { Message } from "../../../lib/raft/core/message.ts";
 import { createCodec } from "../../../lib/wire/codec.ts";
 import { DelayQueue } from "../../faults/delay-queue.ts";
 import type { Filter } from "../../faults/fault.ts";
+import { HELD_BYTES_MAX, heldBytesOf } from "../../faults/hits.ts";
 import type { Rng } from "../../rng.ts";
 import type { HeldMessage } from "../../scenario/backend.ts";
 import { passes } from "../../scenario/conditions.ts";
@@ -38,6 +39,9 @@ export class MessageInterceptor {
   #blocks: Filter<string>[] = [];
   #delays: LinkDelay[] = [];
   #held: Held[] = [];
+  /** By the name of the receiver. */
+  readonly #heldBytes = new Map<string, number>();
+  readonly #hits = new Map<Filter<string>, number>();
   /** The delayed frames of each link. */
   readonly #delayed = new Map<string, { readonly from: string; readonly to: string; readonly queue: DelayQueue }>();
   broker: SimulatedBroker | null = null;
@@ -65,8 +69,16 @@ export class MessageInterceptor {
     this.#delays.push(delay);
   }
 
-  /** Removes one block or delay. */
+  /** Returns how many messages the block or the hold with this filter has struck. */
+  hitsOf(filter: Filter<string>): number {
+    return this.#hits.get(filter) ?? 0;
+  }
+
+  /** Removes one block, hold or delay. The messages that no other hold matches are delivered. */
   end(rule: Filter<string> | LinkDelay): void {
+    this.#holds = this.#holds.filter((one) => one !== rule);
+    for (const { transit } of this.#take((held) => !this.#holds.some((filter) => passes(filter, held))))
+      this.broker?.pass(transit);
     this.#blocks = this.#blocks.filter((one) => one !== rule);
     this.#delays = this.#delays.filter((one) => one !== rule);
     this.#shortenDelays();
@@ -92,10 +104,18 @@ export class MessageInterceptor {
   }
 
   drop(filter: Filter<string>): number {
-    const before = this.#held.length;
-    for (const held of this.#held) if (passes(filter, held)) this.onHold(held.content, held.to, false);
-    this.#held = this.#held.filter((held) => !passes(filter, held));
-    return before - this.#held.length;
+    return this.#take((held) => passes(filter, held)).length;
+  }
+
+  /** Stops holding the matching messages, and returns them. */
+  #take(which: (held: Held) => boolean): Held[] {
+    const taken = this.#held.filter(which);
+    this.#held = this.#held.filter((held) => !which(held));
+    for (const { content, to, transit } of taken) {
+      this.#heldBytes.set(to, (this.#heldBytes.get(to) ?? 0) - heldBytesOf(transit.frame.bytes.length));
+      this.onHold(content, to, false);
+    }
+    return taken;
   }
 
   /** Delivers a copy of each matching message, and keeps holding the original. */
@@ -117,15 +137,20 @@ export class MessageInterceptor {
   #isHeld(transit: InTransit): boolean {
     const message = this.#matching(this.#holds, transit);
     if (message === null) return false;
+    const bytes = (this.#heldBytes.get(message.to) ?? 0) + heldBytesOf(transit.frame.bytes.length);
+    if (bytes > HELD_BYTES_MAX) return true;
+    this.#heldBytes.set(message.to, bytes);
     this.#held.push({ ...message, transit });
     this.onHold(message.content, message.to, true);
     return true;
   }
 
-  /** Returns the message in the frame, or null unless it passes one of `filters`. */
+  /** Returns the message in the frame, or null unless it passes one of `filters`. Those count it as a hit. */
   #matching(filters: readonly Filter<string>[], transit: InTransit): Omit<Held, "transit"> | null {
     const message = filters.length === 0 ? null : this.#read(transit);
-    return message !== null && filters.some((filter) => passes(filter, message)) ? message : null;
+    const hit = message === null ? [] : filters.filter((filter) => passes(filter, message));
+    for (const filter of hit) this.#hits.set(filter, this.hitsOf(filter) + 1);
+    return hit.length > 0 ? message : null;
   }
 
   #read({ from, to, frame }: InTransit): Omit<Held, "transit"> | null {

@@ -1,5 +1,6 @@
 /** Where the hosts of a simulation stand, and the partitions that hold their messages. `routes.ts` has the rules. */
-import { type HostPlace, type Partition, Routes } from "../../faults/routes.ts";
+import { newHitCounter } from "../../faults/hits.ts";
+import { type BrokenLine, type HostPlace, type Partition, Routes } from "../../faults/routes.ts";
 import { nodeSitesOf, type SiteLayout, siteNamesOf } from "../../faults/sites.ts";
 import type { FaultTimers } from "../../faults/timers.ts";
 
@@ -8,9 +9,22 @@ export class SimulatedSites {
   names: readonly string[] = [];
   readonly #siteOf = new Map<string, string | null>();
   readonly #partitions = new Set<Partition>();
+  #lastId = 0;
+  /** Receives each line that breaks because too much is waiting on it. */
+  onBroken: (line: BrokenLine) => void = () => undefined;
 
-  constructor(timers: FaultTimers) {
+  /** `disconnect` ends the connections of a client whose line has broken. */
+  constructor(timers: FaultTimers, disconnect: (client: string) => void) {
     this.routes = new Routes(timers);
+    this.routes.onBroken = (line) => {
+      this.onBroken(line);
+      if ("client" in line) disconnect(line.client);
+    };
+  }
+
+  /** The sides of each partition that is in force. */
+  get partitions(): readonly (readonly (readonly string[])[])[] {
+    return [...this.#partitions].map(({ sides }) => sides.map(({ names }) => names));
   }
 
   /** Creates the sites and places their nodes. Call this before any partition. */
@@ -34,12 +48,20 @@ export class SimulatedSites {
     return { host, site: this.of(host) };
   }
 
-  /** Holds what is sent between the sides, which name sites and hosts. Returns the function that ends the partition. */
-  partition(sides: readonly (readonly string[])[]): () => void {
-    const partition = sides.map((side) => ({
-      sites: side.filter((name) => this.names.includes(name)),
-      hosts: side.filter((name) => !this.names.includes(name)),
-    }));
+  /**
+   * Holds what is sent between the sides, which name sites and hosts. `clients` are those of the hosts that are no
+   * nodes. Returns the function that ends the partition.
+   */
+  partition(sides: readonly (readonly string[])[], clients: readonly string[] = []): () => void {
+    const partition: Partition = {
+      counter: newHitCounter(++this.#lastId),
+      sides: sides.map((names) => ({
+        names,
+        sites: names.filter((name) => this.names.includes(name)),
+        hosts: names.filter((name) => !this.names.includes(name)),
+        hasOnlyClients: names.every((name) => clients.includes(name)),
+      })),
+    };
     this.routes.setPartitions([...this.#partitions.add(partition)]);
     return () => {
       this.#partitions.delete(partition);

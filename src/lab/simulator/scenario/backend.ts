@@ -5,7 +5,14 @@
 
 import type { ScenarioFault } from "../../faults/fault.ts";
 import { amongNodes } from "../../faults/sites.ts";
-import type { Backend, ClusterView, Finding, ScenarioAnswer, ScenarioRequest } from "../../scenario/backend.ts";
+import type {
+  AimedFault,
+  Backend,
+  ClusterView,
+  Finding,
+  ScenarioAnswer,
+  ScenarioRequest,
+} from "../../scenario/backend.ts";
 import type { Scenario } from "../../scenario/language/syntax.ts";
 import { type PlayHandlers, play } from "../../scenario/play.ts";
 import { dispatchRequest } from "../../scenario/requests.ts";
@@ -112,6 +119,14 @@ class SimulatedBackend implements Backend {
     const nodeSites = new Map(nodes.map(({ name }) => [name, broker.sites.of(name)]));
     this.#observer?.fault(amongNodes(fault, nodeSites), forMs ?? null);
     await this.#faults.perform(fault, forMs);
+  }
+
+  hitsOf({ filter }: AimedFault): number {
+    return this.#environment.interceptor.hitsOf(filter);
+  }
+
+  get partitions(): Backend["partitions"] {
+    return this.#environment.broker.sites.partitions;
   }
 
   loadKeys(): readonly string[] {

@@ -71,7 +71,8 @@ export class ScenarioFaults {
       case "partition":
       case "isolate":
       case "link":
-      case "block": {
+      case "block":
+      case "hold": {
         const end = beginNetworkFault(this.#environment, fault);
         if (forMs !== undefined) this.#environment.loop.after(forMs, end);
         return;
@@ -80,7 +81,6 @@ export class ScenarioFaults {
         this.#environment.conditions.clear();
         this.#environment.interceptor.heal();
         return broker.sites.heal();
-      case "hold":
       case "release":
       case "deliver":
       case "drop":
@@ -175,12 +175,9 @@ export class ScenarioFaults {
     if (type === "refused") this.#environment.loop.after(REPLACE_AGAIN_MS, () => void this.#replace(node));
   }
 
-  #intercept(
-    fault: Extract<ScenarioFault<string>, { type: "hold" | "release" | "deliver" | "drop" | "duplicate" }>,
-  ): void {
+  #intercept(fault: Extract<ScenarioFault<string>, { type: "release" | "deliver" | "drop" | "duplicate" }>): void {
     const { interceptor } = this.#environment;
     if (fault.type === "release") return interceptor.release();
-    if (fault.type === "hold") return interceptor.hold(fault.filter);
     if (interceptor[fault.type](fault.filter) === 0) throw new UnsupportedAction("no matching message is held");
   }
 }

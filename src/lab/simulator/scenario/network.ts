@@ -16,14 +16,15 @@ type EndFault = () => void;
  */
 export function beginNetworkFault(environment: ScenarioEnvironment, fault: ScenarioFault<string>): EndFault {
   const { interceptor, nodes } = environment;
-  if (fault.type === "block") {
-    interceptor.block(fault.filter);
+  if (fault.type === "block" || fault.type === "hold") {
+    interceptor[fault.type](fault.filter);
     return () => interceptor.end(fault.filter);
   }
   if (fault.type === "partition" && fault.holds) {
     const { sites } = environment.broker;
     const isClient = (name: string): boolean => !sites.names.includes(name) && environment.node(name) === undefined;
-    return sites.partition(fault.sides.map((side) => side.map((name) => (isClient(name) ? hostOfClient(name) : name))));
+    const sides = fault.sides.map((side) => side.map((name) => (isClient(name) ? hostOfClient(name) : name)));
+    return sites.partition(sides, fault.sides.flat().filter(isClient).map(hostOfClient));
   }
   const named = (end: string | null): string[] => (end === null ? nodes.map(({ name }) => name) : [end]);
   const ends = new Map<string, EndFault>();
@@ -62,6 +63,8 @@ function beginEffect(
       interceptor.delay(delay);
       return () => interceptor.end(delay);
     }
+    case "hold":
+      throw new RangeError("only the interceptor holds messages");
     case "corrupt":
       throw new UnsupportedAction("the simulator does not support corrupted frames");
   }

@@ -43,7 +43,7 @@ test("of many failed elections in rising terms, only the first two rounds and th
 
 test.each([
   { type: "leaderChange", node: "n3", term: 2 },
-  { type: "faultEnded", statement: "isolate n1" },
+  { type: "faultEnded", statement: "isolate n1", active: { hits: 3 } },
   { type: "nodeStarted", node: "n3" },
 ])("the output stops hiding a node's repeated election attempts after a $type event", (event) => {
   expect(shown([...times(5, () => preVote("n1")), event, ...preVote("n1")]).slice(-2)).toEqual(shown(preVote("n1")));

@@ -111,3 +111,22 @@ test("a live scenario puts a client into a site, and isolates sites and clients"
   `);
   expect(result).toEqual({ failure: null, warnings: [] });
 });
+
+test("a live scenario warns of a power loss, and of a hold that has struck nothing", async () => {
+  const { failure, warnings } = await play(`cluster of 3
+    wait leader
+    let f be follower
+    hold TimeoutNow
+    hold AppendEntries to f
+    put a 1
+    wait 500ms
+    release
+    wait f applied
+    power loss f
+  `);
+  expect(failure).toBeNull();
+  expect(warnings).toMatchObject([
+    { line: 4, type: "noHits" },
+    { line: 10, type: "onlyCrash" },
+  ]);
+});
