@@ -12,7 +12,7 @@ import { tuneGarbageCollection } from "../../src/lab/cluster/memory.ts";
 import { wrapReport } from "../../src/lab/console/wrap.ts";
 import { type BenchRequest, benchRequestOf } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
-import { comparedSummaryOf, comparisonText } from "./comparison-report.ts";
+import { checkRows, comparedSummaryOf, comparisonText } from "./comparison-report.ts";
 import { OWNERS } from "./flags.ts";
 import { benchText, benchTranslatorFor } from "./messages.ts";
 import { ProgressLine } from "./progress.ts";
@@ -79,7 +79,7 @@ export async function measureAndReport(
   signal: AbortSignal,
   emit: (summary: BenchSummary) => void,
 ): Promise<ExitCode> {
-  const { name, options, bench, against, out } = task;
+  const { name, options, bench, against, failIfWorse, out } = task;
   const output: BenchOutput = { out: run.stdout, err: run.stderr, translate: benchTranslatorFor(run.language) };
   const earlier = against === null ? null : readEarlier(output, against, name);
   if (against !== null && earlier === null) return 2;
@@ -100,7 +100,9 @@ export async function measureAndReport(
   const advice = result.cases.length === 0 ? null : timingAdvice(output.translate, options);
   if (advice !== null) prose.write(`\n${advice}\n`);
   if (error !== null) throw error;
-  return isWritten && result.failed === undefined ? 0 : 1;
+  const check = hasBaseline && failIfWorse !== null ? checkRows(output.translate, failIfWorse, result, earlier) : null;
+  if (check !== null) (check.hasPassed ? prose : run.stderr).write(`\n${check.text}\n`);
+  return isWritten && check?.hasPassed !== false && result.failed === undefined ? 0 : 1;
 }
 
 /** An error ends the run, but the results measured before it are kept. */

@@ -52,6 +52,7 @@ export const INSTALLED_BENCH_FLAGS: readonly Flag[] = [
   switchFlag("simulated", { help: benchText("help.simulated"), variable: null }),
   benchFlag("out", "DIR", benchText("allowed.folder")),
   benchFlag("against", "FILE", benchText("allowed.against")),
+  benchFlag("fail-if-worse", "ROW", benchText("allowed.fail-if-worse")),
 ];
 
 /** The flags of `npm run bench`. */

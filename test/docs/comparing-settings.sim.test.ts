@@ -1,6 +1,5 @@
 /** Runs the guide's commands that fail a build when the failover gets slower. */
 import { spawnSync } from "node:child_process";
-import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { testFolder } from "../support/live-cluster.ts";
@@ -17,11 +16,10 @@ test("the guide has the same programs in English and in Chinese", () => {
 
 test("the build passes with the same or a shorter timeout, and fails with a longer one", async (context) => {
   skipOnWindows(context, "a POSIX shell");
-  const [baseline, build, check] = blocksOf(GUIDE);
+  const [baseline, build] = blocksOf(GUIDE);
   const cwd = await testFolder();
-  writeFileSync(join(cwd, "check-failover.mjs"), check);
   // Ten trials are enough for these differences.
-  const programs = 'node() { "$NODE" "$@"; }; graft() { node "$PROGRAM" "$@" --trials 10; }';
+  const programs = 'graft() { "$NODE" "$PROGRAM" "$@" --trials 10; }';
   const run = (commands: string, timeout = "") => {
     const env = {
       ...process.env,
@@ -30,10 +28,10 @@ test("the build passes with the same or a shorter timeout, and fails with a long
       ELECTION_TIMEOUT: timeout,
     };
     const { status, stdout } = spawnSync("sh", ["-ec", `${programs}\n${commands}`], { cwd, env, encoding: "utf8" });
-    return [status, /p50: .*verdict: '(\w+)'/.exec(stdout)?.[1]];
+    return [status, /to a new leader .*?\((.+?)\)/.exec(stdout)?.[1]];
   };
   expect(run(baseline)[0]).toBe(0);
-  expect(run(build, "500-1000")).toEqual([0, "noise"]);
+  expect(run(build, "500-1000")).toEqual([0, "within noise"]);
   expect(run(build, "200-400")).toEqual([0, "better"]);
   expect(run(build, "1000-2000")).toEqual([1, "worse"]);
 });

@@ -18,6 +18,7 @@ export const BENCH_EN = {
   "usage.criticalSite":
     "--case site-loss loses the first site, {site}, and the other sites are no majority. Put a site with less than half of the nodes first.",
   "usage.notSimulated": "--{option} cannot be combined with --simulated, which starts no server or process.",
+  "usage.needsAgainst": "--fail-if-worse needs a baseline: add --against FILE.",
   "against.unreadable": "--against {file}: {reason}",
   "against.otherBench": "--against {file} holds results of {found}, not of {bench}",
   "against.noResultFile":
@@ -26,7 +27,7 @@ export const BENCH_EN = {
     "the earlier run used another host or version of Node.js ({before}; now {now}): compare with care",
   "against.host": "{cores} {cores|core|cores}, {cpu}, node {node}",
   "against.otherRelease":
-    "the earlier run used graft-ts {before}, and this one {now}; a release may change what is measured: compare with care",
+    "the earlier run used graft-ts {before}, and this one {now}; the changelog says if what is measured has changed",
   "against.noRelease":
     "the earlier run does not name its release, so it used graft-ts 0.13 or older; a release may change what is measured: compare with care",
   "against.interrupted": "the earlier run was interrupted, so its results are incomplete: compare with care",
@@ -37,6 +38,12 @@ export const BENCH_EN = {
   "against.otherFlags": "the runs differ in these flags:",
   "against.flag": "--{flag}: {before} before, {now} now",
   "against.fromZero": "was 0 ({verdict})",
+  "check.passed": '--fail-if-worse: no row with "{part}" is worse ({count} compared).',
+  "check.failed": "--fail-if-worse: these rows are worse, or cannot be compared:",
+  "check.noRow": '--fail-if-worse: no row has "{part}" in its name. The names end with:',
+  "check.interrupted": "--fail-if-worse: the run was interrupted, so its rows are incomplete.",
+  "check.oldNetwork":
+    "--fail-if-worse: the baseline is from graft-ts 0.13 or older, and 0.13 has changed what --rtt and --jitter measure. Write it again with --out.",
   "verdict.better": "better",
   "verdict.worse": "worse",
   "verdict.noise": "within noise",
@@ -181,7 +188,8 @@ export const BENCH_EN = {
   "help.broker": "the NATS server to start",
   "help.out": "write NAME.json, NAME.csv and the chart NAME.svg to this folder",
   "help.simulated": "run the trials of failover in the simulator, 200 by default",
-  "help.against": "compare with a NAME.json of --out; a worse result does not change the exit code",
+  "help.against": "compare with a NAME.json of --out",
+  "help.fail-if-worse": "with --against: exit with 1 if a row whose name contains this is worse",
   "help.election-timeout": "the range of election timeouts; 1000 means 1000-2000",
   "help.heartbeat": "the interval; a fifth of a timeout below 300 ms",
   "help.lang": "the language of the messages (default: from the environment)",
@@ -209,6 +217,7 @@ export const BENCH_EN = {
   "allowed.case": "names of cases, such as crash,pause",
   "allowed.broker": "embedded or nats-server",
   "allowed.against": "a JSON file that --out has written",
+  "allowed.fail-if-worse": 'a part of the name of a row, such as "to a new leader"',
   "example.trials": "enough failovers for a p99",
   "example.sweep": "three sizes, in the simulator",
   "example.network": "your timeouts on a slower network",

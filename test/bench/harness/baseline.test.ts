@@ -78,6 +78,62 @@ describe("the JSON of a comparison", () => {
   });
 });
 
+describe("--fail-if-worse", () => {
+  const check = (row: string, measure: Measure, ...args: string[]) =>
+    bench(["--against", file, "--fail-if-worse", row, ...args], measure);
+  const rows =
+    (votes: number, puts = 100): Measure =>
+    (record) => {
+      waits(1, "crash: voting")(record);
+      waits(votes, "pause: voting")(record);
+      record.rate("pause: puts", "/s", puts, { better: "more" });
+    };
+
+  test.each<[string, string, Measure, number, string]>([
+    ["all rows are as before", "voting", rows(1), 0, "(2 compared)"],
+    ["a row is better", "voting", rows(0.25), 0, "(2 compared)"],
+    ["only a row of another name is worse", "crash", rows(4), 0, "(1 compared)"],
+    ["the second of two rows is worse", "voting", rows(4), 1, "pause: voting: 4.00 times (worse)"],
+    ["a rate has fallen", "puts", rows(1, 50), 1, "pause: puts: 0.50 times (worse)"],
+    ["the baseline lacks the row", "voting", waits(1, "cut: voting"), 1, "cut: voting: not in the earlier run"],
+    [
+      "a row has too few samples",
+      "voting",
+      (record) => record.spread("crash: voting", "ms").addAll([11]),
+      1,
+      "too few",
+    ],
+    ["no row matches", "vote", rows(1), 1, "end with:\n  voting\n  puts"],
+  ])("if %s, the check of %j ends as its last lines say", async (_, row, measure, expected, text) => {
+    await writeBaseline({}, [], rows(1));
+    const { code, out, err } = await check(row, measure);
+    expect([code, code === 0 ? out : err]).toEqual([expected, expect.stringContaining(text)]);
+  });
+
+  test("fails with --json too, and still prints the JSON and writes the files", async () => {
+    await writeBaseline();
+    const { code, out } = await check("wait", waits(4), "--json", "--out", join(folder, "now"));
+    const written = JSON.parse(readFileSync(join(folder, "now/failover.json"), "utf8"));
+    expect([code, JSON.parse(out).cases.length, written.cases.length]).toEqual([1, 1, 1]);
+  });
+
+  test.each([
+    ["0.14.0", "20", 0],
+    [undefined, "0", 0],
+    [undefined, "20", 1],
+  ])("a baseline of the release %s with --rtt %s gives the exit code %i", async (release, rtt, code) => {
+    await writeBaseline({ release }, ["--rtt", rtt]);
+    expect((await check("wait", waits(1), "--rtt", rtt)).code).toBe(code);
+  });
+
+  test("is refused without --against", async () => {
+    expect(await bench(["--fail-if-worse", "wait"])).toMatchObject({
+      code: 2,
+      err: expect.stringContaining("--against FILE"),
+    });
+  });
+});
+
 describe("the text of a comparison", () => {
   test("has no warning if the baseline comes from the same release and host", async () => {
     await writeBaseline();
