@@ -73,6 +73,7 @@ export const TIMING_EN = {
   "column.locks": "locks\nlost",
   "column.trials": "\nn",
   whileWatched: "{amount} in {span}",
+  siteLossWrite: "from the site loss to the first write, p50/max: {times}",
   "capped.note": "A heartbeat is capped at a third of the lease. The interval before the cap is in brackets.",
   "capped.flags": "{flags}, capped at {ms}ms",
   "capped.advice": "Heartbeats are sent every {ms} ms, because they are capped at a third of the lease.",
@@ -134,6 +135,7 @@ export const TIMING_EN = {
   "current.forClients": "The cluster already has the setting that is recommended if it only serves clients.",
   "cost.failover": "A frozen leader is replaced in about {ms} ms.",
   "cost.siteLoss": "After the loss of {site}, another site leads in about {ms} ms.",
+  "cost.siteLossWrite": "A client in {site} has its first write acknowledged about {ms} ms after that loss.",
   "cost.elections.sites":
     "Each of the two states of the sites was watched for {span} without a false election. That shows only that each has under {count} a day, with 95% confidence. A longer --duration lowers that bound.",
   "cost.elections":

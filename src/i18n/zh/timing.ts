@@ -68,6 +68,7 @@ export const TIMING_ZH: Readonly<Record<keyof typeof TIMING_EN, string>> = {
   "column.locks": "丢锁\n次数",
   "column.trials": "\nn",
   whileWatched: "{span} 内 {amount}",
+  siteLossWrite: "从站点失联到第一次写入成功，p50/max：{times}",
   "capped.note": "心跳间隔最多为租约的三分之一，括号中是受此限制之前的间隔。",
   "capped.flags": "{flags}，实际心跳间隔 {ms}ms",
   "capped.advice": "心跳间隔最多为租约的三分之一，所以实际每 {ms} 毫秒发送一次。",
@@ -124,6 +125,7 @@ export const TIMING_ZH: Readonly<Record<keyof typeof TIMING_EN, string>> = {
   "current.forClients": "集群已经在使用仅服务客户端时的推荐配置。",
   "cost.failover": "替换冻结的领导者约需 {ms} 毫秒。",
   "cost.siteLoss": "{site} 失联后，其他站点约需 {ms} 毫秒选出领导者。",
+  "cost.siteLossWrite": "从失联算起，{site} 的客户端约需 {ms} 毫秒完成第一次写入。",
   "cost.elections.sites":
     "站点的两种状态各观察了 {span}，都没有误选举。这只能说明每种状态下误选举每天少于 {count} 次（置信度 95%）。加大 --duration 可以降低这个上界。",
   "cost.elections":

@@ -7,8 +7,9 @@ import { LockHolder, outlastsSplitVote } from "./holder.ts";
 import type { MeasuredCluster, TimingTask } from "./measured-cluster.ts";
 import { atShare } from "./percentile.ts";
 import { hardestStateOf, leaderSiteOf, nodesIn, survivesLossOf } from "./site-plan.ts";
-import { type LeaderFailure, runTrial, settleWithLeaderIn, TrialTimeout } from "./trial.ts";
+import { type LeaderFailure, runTrial, settleWithLeaderIn, type Trial, TrialTimeout } from "./trial.ts";
 import { type Watched, watchLeader } from "./watch.ts";
+import { WritingClient } from "./writing-client.ts";
 
 /** The percentiles are null if no trial ended with a new leader. */
 export interface FailoverTimes {
@@ -27,6 +28,8 @@ export type Flaw = "elections" | "lease" | "failover" | "lock" | "farLeader";
 export interface TimingResult extends Record<"crash" | "pause", FailoverTimes> {
   /** Present if the cluster has sites, and survives the loss of the first one. */
   readonly siteLoss?: FailoverTimes;
+  /** Of the same trials, the time until a client in the second site has had a write acknowledged again. */
+  readonly siteLossWrite?: FailoverTimes;
   readonly setting: TimingSetting;
   /** The interval at which heartbeats were sent. It is less than `setting.heartbeatMs` if the lease caps it. */
   readonly usedHeartbeatMs: number;
@@ -79,23 +82,25 @@ export async function measureTiming(
   if (!outlastsSplitVote(setting, task.conditions)) flaws.add("lock");
   const idleMessagesPerSecond = await idleMessageRate(cluster, IDLE_HEARTBEATS * setting.heartbeatMs);
   // The holder comes only now, because each of its renewals causes a heartbeat, which could hide a lapse of the lease.
-  const holder = new LockHolder(await cluster.connect());
-  const failovers = async (failure: LeaderFailure, phase: number): Promise<FailoverTimes> => {
-    const samplesMs: number[] = [];
-    while (samplesMs.length < (isCutShort() ? Math.min(trials, REJECTED_TRIALS) : trials)) {
+  const client = await cluster.connect();
+  const holder = new LockHolder(client);
+  const failovers = async (failure: LeaderFailure, phase: number, writer?: WritingClient): Promise<Trial[]> => {
+    const done: Trial[] = [];
+    while (done.length < (isCutShort() ? Math.min(trials, REJECTED_TRIALS) : trials)) {
       if (!(await takeLock(cluster, task, holder)) || holder.losses > 0) flaws.add("lock");
-      const tookMs = (await rest(cluster, task)) ? await timeFailover(cluster, task, failure) : null;
-      if (tookMs === null) {
+      const trial = (await rest(cluster, task)) ? await timeFailover(cluster, task, failure, writer) : null;
+      if (trial === null) {
         flaws.add("failover");
         break;
       }
-      onProgress((phase + samplesMs.push(tookMs) / trials) / phases);
+      onProgress((phase + done.push(trial) / trials) / phases);
     }
-    return failoverTimesOf(samplesMs);
+    return done;
   };
   const crash = await failovers("crash", 1);
   const pause = await failovers("pause", 2);
-  const siteLoss = losesSite ? await failovers("site-loss", 3) : null;
+  const writer = new WritingClient(() => client.kv.put("timing", ""), cluster.trials.time);
+  const siteLoss = losesSite ? await failovers("site-loss", 3, writer) : null;
   await rest(cluster, task); // The lock is safe only when the last leader has renewed it.
   if (holder.losses > 0) flaws.add("lock");
   const isStableForClients = isCutShort() && !harmsClients() ? null : !harmsClients();
@@ -106,9 +111,9 @@ export async function measureTiming(
     ...watched,
     ...verdict,
     idleMessagesPerSecond,
-    crash,
-    pause,
-    ...(siteLoss && { siteLoss }),
+    crash: timesToLeader(crash),
+    pause: timesToLeader(pause),
+    ...(siteLoss && { siteLoss: timesToLeader(siteLoss), siteLossWrite: timesToWrite(siteLoss) }),
   };
 }
 
@@ -129,15 +134,16 @@ async function rest({ trials }: MeasuredCluster, task: TimingTask, site?: string
   return nodesIn(trials.sites.layout, site).includes(leader.node);
 }
 
-/** Returns the time until another node led, or null if none did. */
+/** Returns null if no other node led, or if the writer got no response from it. */
 async function timeFailover(
   cluster: MeasuredCluster,
   task: TimingTask,
   failure: LeaderFailure,
-): Promise<number | null> {
-  const plan = { fault: cluster.faultOf(failure), needsLease: false, patienceMs: patienceMsOf(task) };
+  writer: WritingClient | undefined,
+): Promise<Trial | null> {
+  const plan = { fault: cluster.faultOf(failure), writer, needsLease: false, patienceMs: patienceMsOf(task) };
   try {
-    return (await runTrial(cluster.trials, plan)).ledMs;
+    return await runTrial(cluster.trials, plan);
   } catch (error) {
     if (error instanceof TrialTimeout) return null;
     throw error;
@@ -213,6 +219,11 @@ const figuresOf = ({ watchedMs, unleasedMs, elections, eachStateMs }: WatchedSta
     elections === 0 && eachStateMs > 0 ? Math.ceil((EXPECTED_AT_95 * 24 * HOUR_MS) / eachStateMs) : null,
   leaseShare: Math.max(0, 1 - unleasedMs / watchedMs),
 });
+
+const timesToLeader = (trials: readonly Trial[]): FailoverTimes => failoverTimesOf(trials.map(({ ledMs }) => ledMs));
+
+const timesToWrite = (trials: readonly Trial[]): FailoverTimes =>
+  failoverTimesOf(trials.flatMap(({ writes }) => writes?.wroteMs ?? []));
 
 function failoverTimesOf(timesMs: readonly number[]): FailoverTimes {
   const samplesMs = timesMs.map((ms) => Math.round(ms * 10) / 10).sort((a, b) => a - b);

@@ -56,6 +56,8 @@ test("a timing is rejected if the leader's lease lapses only after the loss of a
   // A lease lasts 270 ms from a heartbeat. Without eu it covers 50 ms of every 100, and that is half of the time.
   expect(result.leaseShare).toBeCloseTo(0.75, 1);
   expect(result.siteLoss.p50).toBeGreaterThan(1000 - 100 + 2 * 220);
+  // The new leader commits the write in one more round trip to asia.
+  expect(result.siteLossWrite.p50).toBeGreaterThanOrEqual(result.siteLoss.p50 + 220);
   // The leader sends a heartbeat to four followers, and each responds.
   expect(result.idleMessagesPerSecond).toBeCloseTo(80, 0);
 });

@@ -9,7 +9,7 @@ import {
   usedHeartbeatMs,
 } from "../../../lab/timing/conditions.ts";
 import type { FailoverTimes, TimingResult } from "../../../lab/timing/measure.ts";
-import { hardestStateOf, leaderSiteOf } from "../../../lab/timing/site-plan.ts";
+import { clientSiteOf, hardestStateOf, leaderSiteOf } from "../../../lab/timing/site-plan.ts";
 import { LEASE_TTL_MS } from "../../../lib/client/lease/lease-ttl.ts";
 import { scaledToTimeout } from "../../../lib/client/session/cluster-timing.ts";
 import { CALL_TIMEOUT_MS } from "../../../lib/client/session/session-client.ts";
@@ -112,7 +112,7 @@ const boundOf = (
 
 /**
  * Rounds towards the worse figure, so that only a flawless run shows 100%. Each verdict has a line
- * of its own, below its row.
+ * of its own, below its row. The live check has no `highlights`, and is too short for a bound on its false elections.
  */
 export function timingTable(
   translate: TimingTranslate,
@@ -136,8 +136,10 @@ export function timingTable(
   const verdictOf = (result: TimingResult): string =>
     settingTags(translate, result, highlights) +
     settingVerdict(translate, result, highlights) +
-    boundOf(translate, result);
-  const body = results.flatMap((result, row) => [lines[row], `  └ ${verdictOf(result)}`]);
+    (highlights === undefined ? "" : boundOf(translate, result));
+  const writeLines = ({ siteLossWrite: times }: TimingResult): string[] =>
+    times === undefined ? [] : [`  ├ ${translate("siteLossWrite", { times: failoverCell(times) })}`];
+  const body = results.flatMap((result, row) => [lines[row], ...writeLines(result), `  └ ${verdictOf(result)}`]);
   const settings = results.map(({ setting }) => setting);
   return [top, bottom, ...body, ...cappedHeartbeatNote(translate, settings)].join("\n");
 }
@@ -202,13 +204,16 @@ export function adviceLines(translate: TimingTranslate, highlights: Highlights, 
 }
 
 function adviceOn(translate: TimingTranslate, heading: string, result: TimingResult, network: Network): string {
-  const { setting, siteLoss, falseElectionsPerDayMax: count } = result;
+  const { setting, siteLoss, siteLossWrite, falseElectionsPerDayMax: count } = result;
   const { layout } = network.conditions;
   const { ttlMs, callTimeoutMs } = clientDefaultsOf(setting);
   const costs = [
     translate("cost.failover", { ms: whole(result.pause.p50) }),
     ...(layout && siteLoss
       ? [translate("cost.siteLoss", { site: leaderSiteOf(layout), ms: whole(siteLoss.p50) })]
+      : []),
+    ...(layout && siteLossWrite
+      ? [translate("cost.siteLossWrite", { site: clientSiteOf(layout), ms: whole(siteLossWrite.p50) })]
       : []),
     ...(layout ? criticalSiteLines(translate, layout) : []),
     ...(count === null ? [] : [boundText(translate, count, result, network)]),

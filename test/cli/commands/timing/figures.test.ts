@@ -36,7 +36,7 @@ function resultOf({ setting, durationMs, conditions }) {
     idleMessagesPerSecond: 4000 / usedHeartbeatMs(setting),
     crash: timesOf(130),
     pause: timesOf(1.2 * minMs),
-    ...(conditions.layout?.sites.eu === 2 && { siteLoss: timesOf(1.5 * minMs) }),
+    ...(conditions.layout?.sites.eu === 2 && { siteLoss: timesOf(1.5 * minMs), siteLossWrite: timesOf(2 * minMs) }),
   };
 }
 
@@ -73,7 +73,7 @@ test.each([
   ["a setting with a capped heartbeat", " 1000-2000 200 (250) 600 130/260 1200/2400 3 0 in 2 m 87.5% 0 20 "],
   ["a stable setting", " 2000-4000 250 1200 130/260 2400/4800 3 0 in 2 m 100% 0 16 "],
   ["the bound of a stable setting", "└ recommended; 95% bound: 2160 false elections a day"],
-  ["the bound of the live check", "└ stable; 95% bound: 17280 false elections a day"],
+  ["the verdict of the live check, without a bound", "100% 0 - └ stable The"],
   ["the bound of the advice", "No false election in 2 m 00 s shows only that there are under 2160 a day, with 95%"],
   ["the progress of the live check", "Checking on worker threads 25%"],
   ["the time of the live check", "watched for 15.0 s:"],
@@ -106,6 +106,8 @@ test.each([
   ["the places", "The leader is in eu, and the client in us."],
   ["the hardest loss", "first watched with us lost and the leader in eu"],
   ["the loss of a site", " 2000-4000 250 1200 130/260 2400/4800 3000/6000 3 0 in 2 m 100% 0 16 "],
+  ["the first write after that loss", "100% 0 16 ├ from the site loss to the first write, p50/max: 4000/8000 └"],
+  ["the advice on that write", "A client in us has its first write acknowledged about 4000 ms after that loss."],
   ["the advice", "After the loss of eu, another site leads in about 3000 ms."],
   ["the command that checks", `graft timing --clients-only ${SITES} --jitter 0ms`],
   ["the command for a real nats-server", "--case crash-503-idle --nodes 5 --rtt 240ms --jitter 0ms"],
