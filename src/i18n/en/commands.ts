@@ -499,7 +499,7 @@ export const EN = {
   "leak.watchers": "watches, mirrors or observers that are never closed",
   "error.tooManyNamespaces": "A cluster has at most {allowed} namespaces besides default. Nothing was changed.",
   "error.commandLacking":
-    'The state machine on {nodes} has no command "{command}". Check the name, or finish the deployment.',
+    'The state machine on {nodes} has no command "{command}". Check the name, or finish the deployment. If such a node is down, start it with the new version, or remove it.',
   "error.FEATURE_NOT_ENABLED":
     "These nodes do not support the request yet: {nodes}. Upgrade them, or bring them back if they do not answer. ({reason})",
   "error.UNCERTAIN":

@@ -457,7 +457,8 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "leak.waiters": "因持有者卡住而不断堆积的请求",
   "leak.watchers": "从不关闭的监听、镜像或观察者",
   "error.tooManyNamespaces": "除 default 外，一个集群最多有 {allowed} 个命名空间。未做任何更改。",
-  "error.commandLacking": "{nodes} 上的状态机没有命令“{command}”。请检查名称，或先完成部署。",
+  "error.commandLacking":
+    "{nodes} 上的状态机没有命令“{command}”。请检查名称，或先完成部署。如果其中有节点已停机，请用新版本启动它，或者将它移除。",
   "error.FEATURE_NOT_ENABLED":
     "以下节点尚不支持该请求：{nodes}。请先升级这些节点；如果它们没有响应，请先让它们恢复。（{reason}）",
   "error.UNCERTAIN": "结果未知：命令可能已经执行，也可能稍后才会执行（{reason}）。",
