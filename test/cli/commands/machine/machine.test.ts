@@ -93,6 +93,9 @@ test.each([
   expect(await runMachine(...args)).toEqual({ code: 2, stdout: "", stderr: expect.stringContaining(message) });
 });
 
+/** The bad consistency is refused after the input has passed, so the command never connects to a server. */
+const checkInput = (input: string) => runMachine("query", "left", input, "--consistency", "none");
+
 test.each([
   ["1234.123456789012345678", "1234.1234567890124"],
   ["9007199254740993.0", "9007199254740992"],
@@ -106,12 +109,11 @@ test.each([
   ["4e-324", "5e-324"],
 ])("the number %s is refused, because it would be read as %s", async (number, read) => {
   const stderr = expect.stringContaining(`${number} in the input would be rounded to ${read}.`);
-  expect(await runMachine("call", "pay", `{"a": [1, ${number}]}`)).toEqual({ code: 2, stdout: "", stderr });
+  expect(await checkInput(`{"a": [1, ${number}]}`)).toEqual({ code: 2, stdout: "", stderr });
 });
 
 test("numbers that keep their value are accepted in any spelling, and so are numbers in strings", async () => {
   const exact = "0, -0, 0.000, 0e999, 0.1, 1.50, -1.5E+3, 100e-2, 0.0000001, 9007199254740992, 5e-324";
-  // The first rounded number is refused, so one at the end shows that all others have passed.
-  const input = `[${exact}, 1${"0".repeat(23)}, {"1e400": "\\" 1e400"}, 1e999]`;
-  expect((await runMachine("query", "left", input)).stderr).toContain("the number 1e999 in");
+  const input = `[${exact}, 1${"0".repeat(23)}, {"1e400": "\\" 1e400"}]`;
+  expect((await checkInput(input)).stderr).toContain("--consistency");
 });
