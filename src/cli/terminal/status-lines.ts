@@ -54,7 +54,8 @@ function rivalSections(status: ClusterStatus, language: Language, columns: numbe
     const alone = judgeAlone(status, clusterId);
     if (alone.nodes.length === 0) return [];
     const heading = clusterId === null ? translate("clusters.none") : translate("clusters.heading", { clusterId });
-    const news = [...badNewsOf(alone, language).lines, ...memberLines(alone, language)];
+    const { alarms, warnings } = badNewsOf(alone, language);
+    const news = [...alarms, ...warnings, ...memberLines(alone, language)];
     return [heading, ...news, ...nodeTable(alone, language, columns), ...notesOf(alone, language)];
   });
   return [conflictLines(status, language), ...sections];

@@ -17,7 +17,7 @@ const LOSSES = ["down", "dataLost"] as const;
 /** Returns the first line, which also counts the alarms and warnings, then those, and then what to do. */
 export function verdictLines(status: ClusterStatus, language: Language): string[] {
   const translate = statusTranslator(language);
-  const { lines, counts } = badNewsOf(status, language);
+  const { alarms, warnings, counts } = badNewsOf(status, language);
   const [verdict = "", ...advice] = verdictOf(status, language);
   if (counts === null) return [verdict, ...advice];
   const { cluster, state, leader, term } = status;
@@ -25,7 +25,7 @@ export function verdictLines(status: ClusterStatus, language: Language): string[
     state === "healthy"
       ? translate("state.healthyWith", { cluster, counts, leader: leader ?? "", term: term ?? "" })
       : translate("state.withCounts", { verdict, counts });
-  return [first, ...lines, ...advice];
+  return [first, ...alarms, ...warnings, ...advice];
 }
 
 /** If nothing can be committed, the verdict also names the missing voters and the way out. */

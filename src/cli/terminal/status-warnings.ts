@@ -15,7 +15,8 @@ import { answersOfMembers, applicationWarnings, type Warning } from "./status-fi
 const SHOWN_HASH_CHARACTERS = 12;
 
 export interface BadNews {
-  readonly lines: readonly string[];
+  readonly alarms: readonly string[];
+  readonly warnings: readonly string[];
   /** Such as "1 alarm and 2 warnings", or null if there are neither. */
   readonly counts: string | null;
 }
@@ -33,7 +34,8 @@ export function badNewsOf(status: ClusterStatus, language: Language): BadNews {
     ...(count > 0 ? [translate("count.warnings", { count })] : []),
   ];
   return {
-    lines: [...alarms, ...warnings.map(({ line }) => line)],
+    alarms,
+    warnings: warnings.map(({ line }) => line),
     counts: counts.length === 0 ? null : counts.join(translate("count.and")),
   };
 }

@@ -26,7 +26,7 @@ import { Screen, terminalSize } from "../../terminal/screen.ts";
 import { expectedClustersOf } from "../../terminal/status-clusters.ts";
 import { essenceOfFindings } from "../../terminal/status-findings.ts";
 import { statusLines } from "../../terminal/status-lines.ts";
-import { isShortOfMemory } from "../../terminal/status-warnings.ts";
+import { badNewsOf, isShortOfMemory } from "../../terminal/status-warnings.ts";
 import { StopSignals } from "../../terminal/stop-signals.ts";
 
 export interface StatusSettings extends ClusterTarget {
@@ -96,6 +96,8 @@ interface Round {
   readonly exitCode: ExitCode;
   readonly json: readonly [type: string, fields: object];
   readonly lines: readonly string[];
+  /** Those of the lines that are warnings. */
+  readonly warnings: readonly string[];
   /** Two rounds with the same essence differ only in indexes and sizes. */
   readonly essence: string;
 }
@@ -132,7 +134,7 @@ async function watch(run: CommandRun, source: StatusSource, environment: StatusE
       if (round === null) break;
       run.emitJson(...round.json);
       const lines = [formatTime(environment.wallMs()), ...round.lines];
-      if (mayDraw()) screen.draw(fitLines(lines, terminalSize(run.stdout), moreText));
+      if (mayDraw()) screen.draw(fitLines(lines, terminalSize(run.stdout), moreText, noteOrWarning(lines, round)));
       else {
         screen.forget();
         if (round.essence !== last?.essence) run.print(`${lines.join("\n")}\n`);
@@ -150,6 +152,15 @@ async function watch(run: CommandRun, source: StatusSource, environment: StatusE
   }
   if (mayDraw() && last !== null) run.print(last.lines.join("\n"));
   return last?.exitCode ?? 130;
+}
+
+/**
+ * Many warnings would push the missing voters and the table out of the window. So the notes, which are the last
+ * paragraph, give way first, and then the warnings.
+ */
+function noteOrWarning(lines: readonly string[], { warnings }: Round): (line: string, at: number) => boolean {
+  const notesAt = lines.includes("") ? lines.lastIndexOf("") : lines.length;
+  return (line, at) => at >= notesAt || warnings.includes(line);
 }
 
 /** A watch outlasts these errors, because the connection returns by itself, and so may the expected cluster. */
@@ -178,13 +189,15 @@ async function nextRound(run: CommandRun, source: StatusSource): Promise<Round> 
       status.jobs,
       essenceOfFindings(status),
     ]);
-    return { exitCode: exitCodeOf(status), json: ["status", status], lines: linesOf(run, status), essence };
+    const { warnings } = badNewsOf(status, run.language);
+    return { exitCode: exitCodeOf(status), json: ["status", status], lines: linesOf(run, status), warnings, essence };
   } catch (error) {
     if (!isGraftError(error) || !PASSING.includes(error.code)) throw error;
     return {
       exitCode: 1,
       json: ["error", failureFields(error)],
       lines: [failureMessage(run.language, error)],
+      warnings: [],
       essence: error.code,
     };
   }

@@ -162,6 +162,15 @@ test.each([
   ]);
 });
 
+test("in a low window, status --watch hides its notes and its last warnings, and keeps the missing voters and the table", async () => {
+  const items = [1, 2, 3, 4, 5].map((at) => ({ namespace: "default", name: `job${at}`, runMs: 2500, skipped: 1 }));
+  const status = { ...judged([statusOf("n1")]), application: { overruns: { count: 5, items } } };
+  const { fake } = start({ args: ["--watch"], terminal: { columns: 100, rows: 13 } }, status);
+  await fake.settle();
+  expect(fake.stdout.text).toMatch(/"job2".*No answer: n2, n3.*n3 +-.*no answer.*more lines do not fit/s);
+  expect(fake.stdout.text).not.toMatch(/"job3"|Cluster id/);
+});
+
 test("on a dumb terminal, status --watch prints as into a pipe", async () => {
   const options = { args: ["--watch"], env: { TERM: "dumb" }, terminal: { columns: 80, rows: 24 } };
   const { fake, exitCode } = start(options, healthyAt(9), healthyAt(10), DEGRADED);
