@@ -112,12 +112,12 @@ export class CpuWaits {
   /** Says what holds up the event loop, if it has lost much of the last seconds. */
   shortage(nowMs: number): { readonly cpuShortage?: CpuShortage; readonly slowHandler?: SlowHandler } {
     const time = { fromMs: nowMs - SHORTAGE_WINDOW_MS, untilMs: nowMs };
-    const { percent, repeatedShare, coreShare, handler } = this.#within(time);
+    const { percent, share, repeatedShare, coreShare, handler } = this.#within(time);
     if (repeatedShare < SHORTAGE_SHARE) return {};
     const shortage = { waitedPercent: percent, windowMs: SHORTAGE_WINDOW_MS };
     if (handler === null) return { cpuShortage: shortage };
     const slowHandler = { ...handler, ...shortage };
-    if (coreShare < SHORTAGE_SHARE) return { slowHandler };
+    if (coreShare < SHORTAGE_SHARE * share) return { slowHandler };
     return { slowHandler, cpuShortage: { ...shortage, waitedPercent: Math.round(100 * coreShare) } };
   }
 

@@ -65,6 +65,7 @@ test.each([
 test.each([
   ["all the time", 500, 400, 330, 80, 66],
   ["more than half of the time", 300, 200, 200, 40, 40],
+  ["little more than a third of the time", 190, 190, 160, 38, 32],
 ])(
   "a slow handler that runs on a shared core for %s is named beside the CPU",
   (_, tookMs, lateMs, waitedMs, late, core) => {
