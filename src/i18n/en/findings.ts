@@ -27,7 +27,7 @@ export const FINDINGS_EN = {
   "expired.keys": "{count} ephemeral {count|key|keys}",
   "more.expiredLeases": "At least {count} more such {count|lease has|leases have} expired in the last ten minutes.",
 
-  "jobs.failed": "the last run of {count} {count|schedule|schedules} has failed. graft schedules shows more.",
+  "jobs.failed": "{count} {count|schedule has|schedules have} failed. graft schedules shows more.",
   "jobs.overdue": "{count} {count|schedule is|schedules are} overdue. graft schedules shows more.",
   "jobs.unserved": "{count} {count|shard has|shards have} no owner. graft shards shows more.",
   "jobs.failing": "the work of {count} {count|shard|shards} is failing. graft shards shows more.",

@@ -26,7 +26,7 @@ export const FINDINGS_ZH = {
   "expired.keys": "{count} 个临时键",
   "more.expiredLeases": "最近十分钟内，至少还有 {count} 个这样的租约过期。",
 
-  "jobs.failed": "有 {count} 个定时任务的上次运行失败了，可用 graft schedules 查看详情。",
+  "jobs.failed": "有 {count} 个定时任务处于失败状态，可用 graft schedules 查看详情。",
   "jobs.overdue": "有 {count} 个定时任务已逾期，可用 graft schedules 查看详情。",
   "jobs.unserved": "有 {count} 个分片无人处理，可用 graft shards 查看详情。",
   "jobs.failing": "有 {count} 个分片处理出错，可用 graft shards 查看详情。",

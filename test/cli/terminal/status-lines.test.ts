@@ -31,7 +31,7 @@ test.each([
   ["is short of CPU on two nodes", reporting(cpu(), cpu(70)), /n1, n2 are short of CPU.* 61%, 70% /],
   ["has a slow handler", reporting(HANDLER), /"earn"/],
   ["waits for its state machine", reporting({ machine: { logs: "nothing", bytes: null } }), /--state-machine/],
-  ["has a failed schedule", withJobs({ schedules: 9, failed: 2 }), /2 schedules has failed/],
+  ["has a failed schedule", withJobs({ schedules: 9, failed: 2 }), /: 2 schedules have failed/],
   ["has an overdue schedule", withJobs({ schedules: 9, overdue: 1 }), /1 schedule is overdue/],
   ["has shards without an owner", withJobs({ shards: 9, unserved: 3 }), /3 shards have no owner/],
   ["has failing shards", withJobs({ shards: 9, failing: 4 }), /4 shards is failing/],
