@@ -54,8 +54,10 @@ async function simulate<Part extends BenchPart>(
   const total = parts.length * options.cases.length * options.trials;
   const threads = Math.min(availableParallelism(), Math.ceil(total / BATCH_TRIALS));
   const meanSize = parts.reduce((sum, part) => sum + sizeOf(part.options), 0) / parts.length;
-  const span = formatSpan(COST_MS.thread + (total * meanSize * COST_MS.trialPerNode) / threads);
-  note(benchText("simulated.plan", { count: total, threads, span }));
+  const estimateMs = COST_MS.thread + (total * meanSize * COST_MS.trialPerNode) / threads;
+  note((language) =>
+    benchText("simulated.plan", { count: total, threads, span: formatSpan(estimateMs, language) })(language),
+  );
 
   const { simulationPool } = await import("../../src/lab/simulator/search/pool.ts");
   const pool = simulationPool<FailoversTask, Trial[]>(threads);

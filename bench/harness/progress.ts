@@ -34,7 +34,9 @@ export class ProgressLine {
     const text =
       done < ESTIMATE_FROM * of
         ? this.#translate("measuring")
-        : this.#translate("measuring.left", { span: formatSpan(((nowMs - this.#beganMs) * (of - done)) / done) });
+        : this.#translate("measuring.left", {
+            span: formatSpan(((nowMs - this.#beganMs) * (of - done)) / done, this.#translate.language),
+          });
     this.#stream.write(`\r${done}/${of} ${text}\u001b[K`);
   }
 

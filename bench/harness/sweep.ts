@@ -81,7 +81,8 @@ export class BenchSweep {
       })),
     );
     const estimateMs = turns.reduce((sum, { own }) => sum + (this.#bench.sweep?.estimateMs(own) ?? 0), 0);
-    note(benchText("sweep.plan", { count: this.#parts.length, rounds: rounds.length, span: formatSpan(estimateMs) }));
+    const plan = { count: this.#parts.length, rounds: rounds.length };
+    note((language) => benchText("sweep.plan", { ...plan, span: formatSpan(estimateMs, language) })(language));
     const total = this.#parts.length * trialsOfAllCases(options);
     let finished = 0;
     for (const { part, own } of turns) {

@@ -12,11 +12,11 @@ import type { NodeView } from "../../lib/raft/ports/trace.ts";
 type Row = readonly [label: string, value: string | null];
 
 const idsOf = (members: readonly Member[]): string | null => members.map(({ id }) => id).join(", ") || null;
-const timeOf = (ms: number | null): string | null => (ms === null ? null : formatSpan(ms));
 
 export function stateLines(translate: Translate, report: NodeReport, view: NodeView): string[] {
   const { term, last, commit, applied } = view;
   const none = translate("show.none");
+  const timeOf = (ms: number | null): string | null => (ms === null ? null : formatSpan(ms, translate.language));
   const rows: Row[] = [
     [translate("show.leader"), view.leader ?? none],
     [translate("show.votedFor"), view.votedFor ?? none],

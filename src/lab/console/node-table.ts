@@ -101,7 +101,7 @@ export function clusterSummary(
     leader === null
       ? span(translate("table.noLeader"), "yellow")
       : span(translate("table.leads", { node: leader }), "green"),
-    span(`  ${formatSpan(runningMs)}  ${nats}`, "dim"),
+    span(`  ${formatSpan(runningMs, translate.language)}  ${nats}`, "dim"),
   ];
 }
 
@@ -189,7 +189,7 @@ function roleCell(translate: Translate, status: NodeRowStatus, report: NodeRow["
 function contactCell(translate: Translate, report: NodeRow["report"], style: Style): Cell {
   if (report?.connected === false) return numberCell(translate("table.noNats"), "red");
   const contactMs = report?.lastContactMs ?? null;
-  return numberCell(contactMs === null ? NONE : formatSpan(contactMs), style);
+  return numberCell(contactMs === null ? NONE : formatSpan(contactMs, translate.language), style);
 }
 
 /** Returns a width that fits every role, so that the columns do not move when roles change. */

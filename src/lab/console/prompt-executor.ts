@@ -356,7 +356,9 @@ export class PromptExecutor {
     if ("key" in command || command.type === "keys")
       return this.#translate("prompt.noAnswerFor", { time: formatSpan(KEY_VALUE_MS) });
     const isOfMembers = command.type === "add" || command.type === "remove" || command.type === "replace";
-    return isOfMembers ? this.#translate("prompt.noLeaderFor", { time: formatSpan(Number(timeoutMs)) }) : null;
+    return isOfMembers
+      ? this.#translate("prompt.noLeaderFor", { time: formatSpan(Number(timeoutMs), this.#deps.language) })
+      : null;
   }
 }
 

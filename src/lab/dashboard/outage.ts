@@ -1,5 +1,6 @@
 /** Defines the time without writes before a new leader. The timeline, the card and the story all show this time. */
 import { formatSpan } from "../../i18n/format.ts";
+import type { Language } from "../../i18n/language.ts";
 import type { Leadership } from "./protocol.ts";
 
 /**
@@ -8,5 +9,5 @@ import type { Leadership } from "./protocol.ts";
  */
 export const outageUntilMs = ({ fromMs, firstCommit }: Leadership): number => Math.max(fromMs, firstCommit?.atMs ?? 0);
 
-export const formatOutage = (leadership: Leadership): string =>
-  formatSpan(outageUntilMs(leadership) - leadership.outageFromMs);
+export const formatOutage = (leadership: Leadership, language?: Language): string =>
+  formatSpan(outageUntilMs(leadership) - leadership.outageFromMs, language);

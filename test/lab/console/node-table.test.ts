@@ -31,6 +31,18 @@ const drawn = (language: "en" | "zh", size: { columns: number; rows: number }, r
     .join("\n");
 
 describe("the node table", () => {
+  test("writes minutes out in Chinese, and still fits into 80 columns", () => {
+    const rows = [...ROWS, { id: "n7", status: "answering", report: reportOf("n7", { lastContactMs: 754_000 }) }];
+    const lines = nodeTableLines(
+      translatorFor("zh"),
+      { ...content, rows, runningMs: 3_900_000 },
+      { columns: 80, rows: 24 },
+    );
+    const text = lines.map((line) => spansText(line, false)).join("\n");
+    expect(text).toMatch(/1 小时 5 分钟.*12 分 34 秒/s);
+    expect(text).not.toContain("…");
+  });
+
   test("names each node's site in a column of its own", () => {
     const rows = ROWS.slice(0, 2).map((row, at) => ({ ...row, site: ["eu", "asia"][at] }));
     expect(drawn("en", { columns: 80, rows: 24 }, rows)).toMatch(

@@ -674,7 +674,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await shows("#notices .alarm").toContain("the namespace default has nearly reached its quota");
       await shows("#notices .alarm", other).toContain("告警：命名空间 default");
       await count("#summary.unhealthy").toBe(1);
-      await shows("#schedules .bad", other).toMatch(/^失败\|记录已损坏\|已逾期 2 h/);
+      await shows("#schedules .bad", other).toMatch(/^失败\|记录已损坏\|已逾期 2 小时/);
       await expectAccessible(page);
       await other.setViewportSize({ width: 360, height: 740 });
       await expect.poll(() => other.evaluate(() => document.documentElement.scrollWidth)).toBe(360);

@@ -189,7 +189,7 @@ class JobControls {
     const rows = runs.map(({ dueAt, startedAt, endedAt, runner, attempt, outcome, error, triggered, interrupted }) => [
       formatInZone(dueAt, timeZone),
       formatInZone(startedAt, timeZone),
-      endedAt === null ? "-" : formatSpan(endedAt.getTime() - startedAt.getTime()),
+      endedAt === null ? "-" : formatSpan(endedAt.getTime() - startedAt.getTime(), translate.language),
       printable(runner),
       triggered ? translate("job.byTrigger", { attempt }) : String(attempt),
       translate(`outcome.${interrupted ? "interrupted" : outcome}`),

@@ -31,7 +31,7 @@ const FIGURES: readonly Figure[] = [
     name: "unleased",
     size: ({ leaseShare }) => 1 - leaseShare,
     text: (result, translate) =>
-      whileWatched(translate, result, formatSpan(result.watchedMs * (1 - result.leaseShare))),
+      whileWatched(translate, result, formatSpan(result.watchedMs * (1 - result.leaseShare), translate.language)),
   },
 ];
 

@@ -207,7 +207,8 @@ async function runSweep(run: SweepRun, sweep: Sweep): Promise<number> {
   const translate = timingTranslator(run.language);
   const { nodes, conditions, durationMs } = sweep.simulated;
   const loss = lossPercentOf(conditions);
-  run.print(translate("conditions", { ...conditions, nodes, loss, every: formatSpan(conditions.pauseEveryMs) }));
+  const every = formatSpan(conditions.pauseEveryMs, run.language);
+  run.print(translate("conditions", { ...conditions, nodes, loss, every }));
   const { layout } = conditions;
   if (layout !== undefined) run.print(sitePlanLines(translate, layout).join("\n"));
   // The default setting is always shown, but competes only if it is among those to try.
@@ -227,7 +228,7 @@ async function runSweep(run: SweepRun, sweep: Sweep): Promise<number> {
   };
   const rows = all.toSorted((a, b) => a.setting.electionTimeoutMinMs - b.setting.electionTimeoutMinMs);
   run.print(
-    `\n${translate("simulated", { duration: formatSpan(durationMs) })}\n${timingTable(translate, rows, highlights)}\n`,
+    `\n${translate("simulated", { duration: formatSpan(durationMs, run.language) })}\n${timingTable(translate, rows, highlights)}\n`,
   );
   run.print(translate(layout === undefined ? "failoverColumns" : "failoverColumns.sites"));
   run.printVerbatim(`  ${crashCommandOf(sweep.simulated, highlights)}\n`);
@@ -279,7 +280,7 @@ async function simulateAll(
   const beganMs = performance.now();
   const show = (): void => {
     const label = timingText("simulating", { done: results.length, count: all.length })(language);
-    progress.showText(label, formatSpan(performance.now() - beganMs));
+    progress.showText(label, formatSpan(performance.now() - beganMs, language));
   };
   const timer = setInterval(show, 200);
   const simulate = async (setting: TimingSetting, isForClients: boolean): Promise<TimingResult> => {
@@ -315,7 +316,7 @@ async function checkLive(
   const live = await measureLive(task, run.signal, show);
   run.progress.clear();
   const verdict = liveVerdictOf(best, live, isForClients);
-  run.print(translate("live", { duration: formatSpan(live.watchedMs) }));
+  run.print(translate("live", { duration: formatSpan(live.watchedMs, run.language) }));
   run.print(`${timingTable(translate, [live])}\n${translate(`live.${verdict}`)}\n`);
   return { ...live, verdict };
 }

@@ -89,7 +89,8 @@ export const whileWatched = (
   translate: TimingTranslate,
   { watchedMs }: TimingResult,
   amount: number | string,
-): string => translate("whileWatched", { amount, span: formatSpan(watchedMs).replace(/ 00 [sm]$/, "") });
+): string =>
+  translate("whileWatched", { amount, span: formatSpan(watchedMs, translate.language).replace(/ 00 [sm]$/, "") });
 
 function timingOptionsOf({ leaseMs, ...timing }: TimingSetting): string {
   const fields = Object.entries(timing).map(([name, ms]) => `${name}: ${ms}`);
@@ -217,7 +218,10 @@ function adviceOn(translate: TimingTranslate, heading: string, result: TimingRes
       : []),
     ...(layout ? criticalSiteLines(translate, layout) : []),
     ...(count === null ? [] : [boundText(translate, count, result, network)]),
-    translate("cost.clients", { ttl: formatSpan(ttlMs), timeout: formatSpan(callTimeoutMs) }),
+    translate("cost.clients", {
+      ttl: formatSpan(ttlMs, translate.language),
+      timeout: formatSpan(callTimeoutMs, translate.language),
+    }),
     ...(isHeartbeatCapped(setting) ? [translate("capped.advice", { ms: result.usedHeartbeatMs })] : []),
     ...(result.isStable ? [] : [translate("cost.lease", { share: leasePercent(result) })]),
     ...(ttlMs > LEASE_TTL_MS ? [translate("clients.longer", { ttlMs })] : []),
@@ -229,8 +233,8 @@ function adviceOn(translate: TimingTranslate, heading: string, result: TimingRes
 function boundText(translate: TimingTranslate, count: number, { watchedMs }: TimingResult, network: Network): string {
   const { layout } = network.conditions;
   return layout && hardestStateOf(layout)
-    ? translate("cost.elections.sites", { count, span: formatSpan(watchedMs / 2) })
-    : translate("cost.elections", { count, span: formatSpan(watchedMs) });
+    ? translate("cost.elections.sites", { count, span: formatSpan(watchedMs / 2, translate.language) })
+    : translate("cost.elections", { count, span: formatSpan(watchedMs, translate.language) });
 }
 
 function currentText(translate: TimingTranslate, current: TimingResult, highlights: Highlights): string {

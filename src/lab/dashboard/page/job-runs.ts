@@ -3,7 +3,7 @@
 import { formatInZone, formatSpan } from "../../../i18n/format.ts";
 import type { RunReport, ScheduleDetail } from "../../../lib/operations/jobs/report.ts";
 import { html, svg } from "./dom.ts";
-import { t } from "./text.ts";
+import { language, t } from "./text.ts";
 
 /** In percent of the axis. A short run would otherwise be invisible. */
 const MARK_WIDTH = 1.2;
@@ -18,7 +18,7 @@ export const tickText = ({ dueMs }: RunReport, timeZone: string | undefined): st
 
 function runText(run: RunReport, nowMs: number, timeZone: string | undefined): string {
   const { startedMs, endedMs, outcome, runner, error } = run;
-  const span = formatSpan(Math.max(0, (endedMs ?? nowMs) - startedMs));
+  const span = formatSpan(Math.max(0, (endedMs ?? nowMs) - startedMs), language);
   const started = t("jobs.started", { time: dateAndTime(startedMs, timeZone) });
   return [tickText(run, timeZone), started, t(`jobs.${outcome}`), runner, span, error].filter(Boolean).join(" · ");
 }

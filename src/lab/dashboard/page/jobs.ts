@@ -15,7 +15,7 @@ import type { Context, View } from "./context.ts";
 import { type Child, html, KeyedChildren, label, rebuild, set, setText } from "./dom.ts";
 import { filterField } from "./fields.ts";
 import { runsAxis, tickText } from "./job-runs.ts";
-import { t } from "./text.ts";
+import { language, t } from "./text.ts";
 
 const MARKS = ["succeeded", "failed", "running", "upcoming", "now"] as const;
 
@@ -33,9 +33,9 @@ function scheduleTitle(schedule: DetailedSchedule): Child[] {
   if (detail === null) return title(schedule, "", tag(t("jobs.damaged"), true));
   return title(
     schedule,
-    typeof detail.times === "string" ? detail.times : t("jobs.every", { span: formatSpan(detail.times) }),
+    typeof detail.times === "string" ? detail.times : t("jobs.every", { span: formatSpan(detail.times, language) }),
     hasFailed && tag(t("jobs.failed"), true),
-    overdueMs > OVERDUE_MS && tag(t("jobs.overdue", { span: formatSpan(overdueMs) }), true),
+    overdueMs > OVERDUE_MS && tag(t("jobs.overdue", { span: formatSpan(overdueMs, language) }), true),
     isPaused && tag(t("jobs.paused")),
     detail.runs[0]?.outcome === "running" && tag(t("jobs.running")),
   );

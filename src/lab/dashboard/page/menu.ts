@@ -10,7 +10,7 @@ import type { Model, Moment } from "./model.ts";
 import { roundTripMs, type ShownSite, shownSitesOf } from "./reach.ts";
 import { roleName, timeLeftMs } from "./ring-nodes.ts";
 import { formatRoundTrip } from "./ring-sites.ts";
-import { t } from "./text.ts";
+import { language, t } from "./text.ts";
 
 export type MenuSubject =
   | { readonly type: "node"; readonly id: string }
@@ -78,7 +78,7 @@ function nodeFacts(node: NodeAt, atMs: number, about: About | null): Fact[] {
     ["node.role", roleName(node, about?.isAttached === true)],
     ["node.term", view?.term ?? "–"],
     ["node.vote", view?.votedFor ?? "–"],
-    [view?.role === "leader" ? "node.lease" : "node.timer", leftMs === null ? "–" : formatSpan(leftMs)],
+    [view?.role === "leader" ? "node.lease" : "node.timer", leftMs === null ? "–" : formatSpan(leftMs, language)],
     ["node.last", view?.last ?? "–"],
     ["node.commit", view?.commit ?? "–"],
     ["node.applied", view?.applied ?? "–"],

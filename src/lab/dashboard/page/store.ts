@@ -35,7 +35,7 @@ const leaseRow = ({ client, ttlMs, leftMs }: LeaseView): HTMLElement =>
     { class: "lease" },
     exactText(client),
     html("progress", { max: ttlMs, value: leftMs ?? 0 }),
-    html("span", {}, `${leftMs === null ? "–" : formatSpan(leftMs)} / ${formatSpan(ttlMs)}`),
+    html("span", {}, `${leftMs === null ? "–" : formatSpan(leftMs, language)} / ${formatSpan(ttlMs, language)}`),
   );
 
 const useOf = ({ bytes, quotaBytes }: NamespaceView): string =>

@@ -36,7 +36,7 @@ function outageOf(leadership: Leadership, { leaderships, gaps }: Model): string 
   // If the previous leader has never committed, the outage may have begun before its term.
   const previous = leaderships.findLast((one) => one.term < term);
   const isWhole = firstCommit?.isDone === true && previous?.firstCommit?.isDone !== false;
-  return t(isWhole ? "why.outage" : "why.outageAtLeast", { time: formatOutage(leadership) });
+  return t(isWhole ? "why.outage" : "why.outageAtLeast", { time: formatOutage(leadership, language) });
 }
 
 /** Names the sites that were lost when the leader won. */
@@ -50,7 +50,7 @@ function evidenceOf({ why, steppedDown }: Leadership): string[] {
   if (why === null) return [];
   const { askedMs, silenceMs, stops, diskOwesMs, missedBy } = why.evidence;
   const timed = (key: `why.${"asked" | "silence" | "stall" | "disk"}`, ms: number | null) =>
-    ms === null ? [] : [t(key, { time: formatSpan(ms) })];
+    ms === null ? [] : [t(key, { time: formatSpan(ms, language) })];
   return [
     ...timed("why.asked", askedMs),
     ...timed("why.silence", silenceMs),
