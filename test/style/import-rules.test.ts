@@ -91,6 +91,7 @@ const CLIENT_LAYERS = [
   "limits.ts",
   "machine.ts",
   "ping.ts",
+  "live-queries",
   "context.ts",
   "monitor",
   "watch-stream",

@@ -15,6 +15,7 @@ import {
 } from "../store/machine/definition.ts";
 import { type CallKind, encodeCall, valueIn } from "../store/machine/format.ts";
 import { JSON_ALLOWED, NotJson } from "../store/machine/json.ts";
+import type { LiveQueries } from "./live-queries/live-queries.ts";
 import type { CallTracer } from "./monitor/call-tracer.ts";
 import { type CallOptions, checkedQueryOptions, onlySignalIn, type QueryOptions } from "./session/arguments.ts";
 import type { CommandClient } from "./session/session-client.ts";
@@ -61,6 +62,19 @@ export interface MachineClient<Definition extends MachineDefinition> {
       ...input: QueryInput<Definition["queries"][Name]>
     ) => Promise<HandlerOutput<Definition["queries"][Name]>>;
   };
+  /**
+   * Each method yields the current result of its query, and then each different result. A slow consumer skips to the
+   * newest. The iteration waits while the cluster cannot be reached, and ends with `signal` or with the client. It
+   * throws what the query throws, LIMIT_EXCEEDED at the limit `watchers`, and FEATURE_NOT_ENABLED if the leader's
+   * release has no live queries.
+   * @example
+   * for await (const left of stock.watch.left("tea", { signal })) console.log(left);
+   */
+  readonly watch: {
+    readonly [Name in keyof Definition["queries"]]: (
+      ...input: WithOptions<HandlerInput<Definition["queries"][Name]>, CallOptions>
+    ) => AsyncGenerator<HandlerOutput<Definition["queries"][Name]>, void>;
+  };
 }
 
 const UNTRACED: Pick<CallTracer, "call"> = { call: (_operation, _subject, call) => call() };
@@ -72,49 +86,83 @@ const UNTRACED: Pick<CallTracer, "call"> = { call: (_operation, _subject, call) 
 export type RejectionHook = (error: unknown) => Promise<void> | null;
 
 /** Returns typed methods that send their calls through `client`. */
-export function machineClient<Definition extends MachineDefinition>(
+export function machineCalls<Definition extends MachineDefinition>(
   client: CommandClient,
   tracer: Pick<CallTracer, "call"> = UNTRACED,
   onRejection?: RejectionHook,
-): MachineClient<Definition> {
-  const outcomeOf = (kind: CallKind, name: string, result: Uint8Array): unknown => {
-    try {
-      return valueIn(kind, name, result);
-    } catch (error) {
-      const adding = onRejection?.(error);
-      if (!adding) throw error;
-      return adding.then(() => Promise.reject(error));
-    }
-  };
-  const commands = methods(tracer, "machine.command", async (name, input, options) => {
-    const signal = onlySignalIn("a command", options);
-    const { result } = await client.execute(requestOf("command", name, input), { signal });
-    return outcomeOf("command", name, result);
+): Omit<MachineClient<Definition>, "watch"> {
+  const commands = methods((name, input, options) =>
+    tracer.call("machine.command", name, async () => {
+      const signal = onlySignalIn("a command", options);
+      const { result } = await client.execute(requestOf("command", name, input), { signal });
+      return outcomeOf("command", name, result, onRejection);
+    }),
+  );
+  const queries = methods((name, input, options) =>
+    tracer.call("machine.query", name, async () => {
+      const { consistency, signal } = checkedQueryOptions("a query", options);
+      const { result } = await client.query(requestOf("query", name, input), consistency, { signal });
+      return outcomeOf("query", name, result, onRejection);
+    }),
+  );
+  return { commands, queries } as Omit<MachineClient<Definition>, "watch">;
+}
+
+/** Returns the typed methods of `MachineClient.watch`. */
+export function machineWatch<Definition extends MachineDefinition>(
+  liveQueries: LiveQueries,
+  tracer: Pick<CallTracer, "iterate">,
+  onRejection?: RejectionHook,
+): MachineClient<Definition>["watch"] {
+  const watch = methods((name, input, options) => {
+    // The arguments count as they are at the call, although the iteration begins later and throws their errors.
+    const checked = settledNow(() => ({
+      signal: onlySignalIn("a live query", options),
+      query: requestOf("query", name, input),
+    }));
+    return tracer.iterate("machine.watch", name, async function* (left) {
+      const { query, signal } = checked();
+      for await (const result of liveQueries.follow(query, [signal, left]))
+        yield outcomeOf("query", name, result, onRejection);
+    });
   });
-  const queries = methods(tracer, "machine.query", async (name, input, options) => {
-    const { consistency, signal } = checkedQueryOptions("a query", options);
-    const { result } = await client.query(requestOf("query", name, input), consistency, { signal });
-    return outcomeOf("query", name, result);
-  });
-  return { commands, queries } as MachineClient<Definition>;
+  return watch as MachineClient<Definition>["watch"];
+}
+
+/** Calls `compute` at once, and returns a function that returns its result or throws its error. */
+function settledNow<T>(compute: () => T): () => T {
+  try {
+    const value = compute();
+    return () => value;
+  } catch (error) {
+    return () => {
+      throw error;
+    };
+  }
 }
 
 /**
  * Returns an object that has a method of every name, because the names of the definition are
  * known only to the compiler.
  */
-const methods = (
-  tracer: Pick<CallTracer, "call">,
-  operation: string,
-  call: (name: string, input: unknown, options?: CallOptions) => Promise<unknown>,
-): object =>
+const methods = (call: (name: string, input: unknown, options?: CallOptions) => unknown): object =>
   new Proxy(Object.freeze(Object.create(null)), {
     get(_, name) {
       if (name === Symbol.toPrimitive) return () => "[object Object]";
       if (typeof name === "symbol" || RESERVED_NAMES.includes(name)) return undefined;
-      return (input: unknown, options?: CallOptions) => tracer.call(operation, name, () => call(name, input, options));
+      return (input: unknown, options?: CallOptions) => call(name, input, options);
     },
   });
+
+function outcomeOf(kind: CallKind, name: string, result: Uint8Array, onRejection: RejectionHook | undefined): unknown {
+  try {
+    return valueIn(kind, name, result);
+  } catch (error) {
+    const adding = onRejection?.(error);
+    if (!adding) throw error;
+    return adding.then(() => Promise.reject(error));
+  }
+}
 
 function requestOf(kind: CallKind, name: string, input: unknown): Uint8Array {
   if (!isHandlerName(name)) throw invalidOption(kind, name, `a name of 1 to ${NAME_CHARACTERS_MAX} characters`);

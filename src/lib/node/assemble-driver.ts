@@ -130,6 +130,8 @@ export function assembleDriver(
         host,
         clusterName,
         store: node.store,
+        // Only a typed state machine shows its state. Any other may change with each entry.
+        machineState: () => node.own?.commandNames?.state ?? host.appliedIndex(),
         link: node.link,
         clock: environment.clock,
         randomHex,

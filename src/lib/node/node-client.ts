@@ -92,7 +92,7 @@ export class NodeClient {
     const client: ProposalClient = {
       namespace: DEFAULT_NAMESPACE,
       execute: (command) => this.propose(command),
-      query: async (query, consistency, options) => (await this.#commands()).query(query, consistency, options),
+      query: async (...call) => (await this.#commands()).query(...call),
       submit: async (proposal, target, signal) => (await this.#commands()).submit(proposal, target, signal),
       queryStore: async (query, options) => (await this.#commands()).queryStore(query, options),
     };

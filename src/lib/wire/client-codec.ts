@@ -6,6 +6,7 @@
  * response like a missing one.
  */
 
+import { createHash } from "node:crypto";
 import { types } from "node:util";
 import { invalidOption } from "../errors.ts";
 import { tooLarge } from "../limit-errors.ts";
@@ -59,8 +60,9 @@ function encodeRequest(request: ClientRequest, commandBytesMax: number, accepted
   const query = bounded("query", checkedBytes("query", request.query), commandBytesMax);
   const stale = request.consistency === "stale";
   const resultBytesMax = checkedCount(acceptedBytes ?? request.resultBytesMax ?? 0, "resultBytesMax");
+  const { knownDigest = null } = request;
   if (request.store === undefined)
-    return requestEncoder.encode({ read: { stale, query, resultBytesMax } }).finish(true);
+    return requestEncoder.encode({ read: { stale, query, resultBytesMax, knownDigest } }).finish(true);
   const waitMs = checkedCount(request.store.waitMs, "waitMs");
   const creditBytes = checkedCount(request.store.creditBytes ?? 0, "creditBytes");
   return requestEncoder.encode({ storeRead: { stale, query, resultBytesMax, waitMs, creditBytes } }).finish(true);
@@ -79,6 +81,11 @@ export const proposalOf = (command: Uint8Array, bytesMax = COMMAND_BYTES_MAX): C
  */
 export const ownProposalOf = (command: Uint8Array, hooks?: ProposalHooks, rule?: LifetimeRule): ClientProposal =>
   new ClientProposal(bounded("command", command, COMMAND_BYTES_MAX), hooks, rule);
+
+export const RESULT_DIGEST_BYTES = 32;
+
+/** Returns the digest by which a read names a result that its client has (`Read.known_digest`). */
+export const resultDigest = (result: Uint8Array): Uint8Array => createHash("sha256").update(result).digest();
 
 /** @throws GraftError TOO_LARGE, or INVALID_OPTION if `query` is not bytes */
 export const copiedQuery = (query: Uint8Array): Uint8Array =>

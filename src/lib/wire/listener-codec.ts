@@ -23,6 +23,7 @@ import {
   COMMAND_BYTES_MAX,
   createCallerCodec,
   RESPONSE_BYTES_MAX,
+  RESULT_DIGEST_BYTES,
 } from "./client-codec.ts";
 import type { Responder } from "./cluster-ids.ts";
 import type { DecodeProblem } from "./codec-types.ts";
@@ -117,7 +118,7 @@ function requestFrom(wire: WireRequest): ClientRequest | DecodeProblem {
     case "submitExtended":
       return submitFrom(submitExtended, "extended", submitExtended?.lifetimeRule ?? 0);
     case "read":
-      return readFrom(read);
+      return machineReadFrom(read);
     case "storeRead":
       return storeReadFrom(storeRead);
     default:
@@ -158,6 +159,15 @@ function readFrom(wire: WireRequest["read"]): ReadRequest {
   const consistency = wire?.stale === true ? "stale" : "linearizable";
   const request: ReadRequest = { type: "read", consistency, query: copyOf(bytesFrom(wire?.query)) };
   if (wire?.resultBytesMax) request.resultBytesMax = wire.resultBytesMax;
+  return request;
+}
+
+function machineReadFrom(wire: WireRequest["read"]): ReadRequest | DecodeProblem {
+  const request = readFrom(wire);
+  const knownDigest = bytesFrom(wire?.knownDigest);
+  if (knownDigest.length === 0) return request;
+  if (knownDigest.length !== RESULT_DIGEST_BYTES) return "outOfRange";
+  request.knownDigest = copyOf(knownDigest);
   return request;
 }
 

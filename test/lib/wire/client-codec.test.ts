@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { proposalOf } from "../../../src/lib/wire/client-codec.ts";
+import { proposalOf, resultDigest } from "../../../src/lib/wire/client-codec.ts";
 import { CLUSTER_FIELD_BYTES_MAX } from "../../../src/lib/wire/cluster-ids.ts";
 import { createClientCodec, type DecodedRequest } from "../../../src/lib/wire/listener-codec.ts";
 import { ClientProposal } from "../../../src/lib/wire/proposal.ts";
@@ -40,6 +40,14 @@ test("a decoded result does not share memory with the input bytes", () => {
   const decoded = codec.decodeResponse(bytes);
   bytes.fill(0xff);
   expect(decoded).toEqual({ ok: true, response: { type: "ok", index: 1, result: Uint8Array.of(7) } });
+});
+
+test("a read carries the SHA-256 of a known result, and a digest of another length is refused", () => {
+  const knownDigest = new Uint8Array(resultDigest(Buffer.from("abc")));
+  expect(toHex(knownDigest)).toBe("ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad");
+  const read = { type: "read", consistency: "linearizable", query: Uint8Array.of(7), knownDigest } as const;
+  expect(codec.decodeRequest(codec.encodeRequest(read))).toEqual({ ok: true, request: read });
+  expect(ofRequest(...codec.encodeRequest({ ...read, knownDigest: new Uint8Array(33) }))).toBe("outOfRange");
 });
 
 /** Returns a copy of the decoded command, because the command itself is a view of the input. */

@@ -1,7 +1,7 @@
 /** Passes a client's requests on until it is closed, and then waits for the commands that are still under way. */
 
 import { within } from "../../platform/deadline.ts";
-import type { Consistency, Target } from "../../raft/ports/client-listener.ts";
+import type { Target } from "../../raft/ports/client-listener.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import { proposalOf } from "../../wire/client-codec.ts";
 import type { ClientProposal } from "../../wire/proposal.ts";
@@ -48,8 +48,8 @@ export class ClosableClient implements ProposalClient {
     }
   }
 
-  async query(query: Uint8Array, consistency: Consistency, options?: CallOptions): Promise<Outcome> {
-    return await this.#open.query(query, consistency, options);
+  async query(...call: Parameters<ProposalClient["query"]>): Promise<Outcome> {
+    return await this.#open.query(...call);
   }
 
   async queryStore(query: Uint8Array, options?: StoreQueryOptions): Promise<Outcome> {

@@ -50,7 +50,7 @@ export interface ClientStats {
   readonly claims: number;
   /** The number of `claimLost` events. */
   readonly claimsLost: number;
-  /** The watches and mirrors that are open now, including the library's own. */
+  /** The watches, mirrors and live queries that are open now, including the library's own. */
   readonly watches: number;
   /** The memory of the commands and reads that wait for an answer. */
   readonly queuedBytes: number;

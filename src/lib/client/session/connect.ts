@@ -194,6 +194,7 @@ export function commandsOver({
     pin: { clusterId, onMoved },
     clock,
     timing: activity.timing,
+    onListener: (node) => activity.noteLeader(node),
     isAnswer: isClientResponse,
   });
   activity.reachability.follow(link);

@@ -57,6 +57,8 @@ export interface RequesterOptions {
   readonly clock?: Clock;
   /** Receives the election timeout that a listener announces. */
   readonly timing?: ClusterTiming;
+  /** Is called with each node that says that it listens. */
+  readonly onListener?: (node: string) => void;
   /**
    * Recognises a valid answer. Other replies are ignored, and the request keeps waiting. By default any reply is the
    * answer.
@@ -69,6 +71,7 @@ export class Requester {
   readonly #namespace: string;
   readonly #inboxPattern: string;
   readonly #timing: ClusterTiming | undefined;
+  readonly #onListener: RequesterOptions["onListener"];
   readonly #route: ReplyRoute;
   readonly #pin: ClusterPin;
   readonly #pending: PendingRequests;
@@ -96,11 +99,13 @@ export class Requester {
     clock = realClock,
     isAnswer = () => true,
     timing,
+    onListener,
   }: RequesterOptions) {
     this.#link = link;
     this.#namespace = namespace;
     this.#inboxPattern = `${inbox}.*`;
     this.#timing = timing;
+    this.#onListener = onListener;
     this.#route = route;
     this.#refusals = new PermissionRefusals(clock);
     this.#pin = this.#newPin(clusterName, pin, clock);
@@ -289,7 +294,9 @@ export class Requester {
   /** Returns the node that listens, or null if `bytes` are another event. */
   #readAnnouncement(bytes: Uint8Array): string | null {
     const node = listenerIn(bytes);
-    if (node !== null) this.#timing?.note(numberIn(bytes, "electionTimeoutMaxMs"));
+    if (node === null) return null;
+    this.#timing?.note(numberIn(bytes, "electionTimeoutMaxMs"));
+    this.#onListener?.(node);
     return node;
   }
 

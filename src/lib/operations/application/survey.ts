@@ -29,7 +29,7 @@ const ITEM_COST = 64;
 /** The watches of one kind in a read that the leader holds. */
 export interface HeldWatch {
   readonly sender: ReadSender | undefined;
-  readonly kind: "key" | "prefix" | "election";
+  readonly kind: "key" | "prefix" | "election" | "machine";
   /** The number of watches, as the limit `watchers` counts them. */
   readonly count: number;
   /** What the newest of them waits for. */

@@ -36,12 +36,14 @@ export interface Pipelining {
   readonly lifetimeRule?: LifetimeRule;
 }
 
-/** The client that has sent a read, as the listener knows it. It serves only to name the client to the operator. */
+/** The client that has sent a read, as the listener knows it. */
 export interface ReadSender {
   /** The prefix of the client's reply subjects. */
   readonly id: string;
   /** The lease that the client has renewed most recently, or null. */
   readonly leaseId: string | null;
+  /** What its reads with a `knownDigest` have cost since `costMs` was reset, and when the last one was served. */
+  readonly repeatedReads: { costMs: number; lastAtMs: number };
 }
 
 export type ClientRequest = RequestBody & {
@@ -79,6 +81,8 @@ type RequestBody =
        * A larger result is refused with OVERLOADED and its `resultBytes`, because the client has no room for it now.
        */
       readonly resultBytesMax?: number;
+      /** The digest of a result that the client has. In place of that result, an empty one may be sent. */
+      readonly knownDigest?: Uint8Array | undefined;
       /** The listener adds this to a read that may be held. It is never taken from the message. */
       readonly sender?: ReadSender;
     };

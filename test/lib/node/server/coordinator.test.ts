@@ -16,6 +16,7 @@ function needsQuorum(query: StoreQuery, leadingTerm: number | null = 1): boolean
   const coordinator = new StoreCoordinator({
     store,
     clusterName: "c",
+    machineState: () => null,
     host: { leadingTerm: () => leadingTerm, appliedIndex: () => 2, isCaughtUp: () => true, requestPoll: () => {} },
     link: { watch: () => {} } as unknown as NatsLink,
     clock: { nowMs: () => 0 },

@@ -4,7 +4,7 @@
 
 import type { NatsLink } from "../../../../src/lib/nats/link.ts";
 import { StoreCoordinator } from "../../../../src/lib/node/server/coordinator/coordinator.ts";
-import { atOnce, type ClientResponse } from "../../../../src/lib/raft/ports/client-listener.ts";
+import { atOnce, type ClientResponse, type ReadSender } from "../../../../src/lib/raft/ports/client-listener.ts";
 import { DEFAULT_NAMESPACE } from "../../../../src/lib/raft/ports/store.ts";
 import { limitList, type NamespaceLimits } from "../../../../src/lib/store/limits.ts";
 import { Store } from "../../../../src/lib/store/store.ts";
@@ -47,6 +47,8 @@ export class StoreLeader {
   index = 0;
   /** Gives the index of the next entry for a namespace. */
   nextIndex: (namespace: string) => number = () => ++this.index;
+  /** Stands for the state of the application's state machine. */
+  machineState: unknown = {};
   readonly store: Store;
   readonly coordinator: StoreCoordinator;
   /** The namespace of each command that the coordinator has issued. */
@@ -76,6 +78,7 @@ export class StoreLeader {
       store,
       storedIndex,
       clusterName: "c",
+      machineState: () => this.machineState,
       host: {
         leadingTerm: () => this.term,
         appliedIndex: () => this.index,
@@ -123,10 +126,10 @@ export class StoreLeader {
     return this.read(namespace, { renewLease: { lease: { id: leaseId(client) } } });
   }
 
-  read(namespace: string, query: StoreQuery | Uint8Array, waitMs = 0): Read {
+  read(namespace: string, query: StoreQuery | Uint8Array, waitMs = 0, sender?: ReadSender): Read {
     const read: Read = { response: null, result: null };
     const bytes = query instanceof Uint8Array ? query : storeQueries.encode(query);
-    const options = { namespace, waitMs, isLinearizable: true, enqueue: atOnce };
+    const options = { namespace, waitMs, isLinearizable: true, enqueue: atOnce, sender };
     this.coordinator
       .open(bytes, options, (response) => {
         read.response = response;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { machineClient } from "../../../../src/lib/client/machine.ts";
+import { machineCalls } from "../../../../src/lib/client/machine.ts";
 import type { CommandClient } from "../../../../src/lib/client/session/session-client.ts";
 import { defineMachine } from "../../../../src/lib/store/machine/definition.ts";
 
@@ -17,7 +17,7 @@ function answering(answer: string) {
     return { index: 1, result: Buffer.from(answer) };
   };
   const client: CommandClient = { execute: (bytes) => send(bytes), query: send };
-  return { sent, client: machineClient<typeof definition>(client) };
+  return { sent, client: machineCalls<typeof definition>(client) };
 }
 
 test("commands and queries are sent as the documented JSON, immediately and in the order of the calls", async () => {
@@ -67,7 +67,7 @@ test("a command and a query each pass their abort signal on to the underlying cl
     signals.push(args.at(-1).signal);
     return { index: 1, result: Buffer.from('{"ok":true}') };
   };
-  const { commands, queries } = machineClient<typeof definition>({ execute: send, query: send });
+  const { commands, queries } = machineCalls<typeof definition>({ execute: send, query: send });
   const ofCommand = new AbortController().signal;
   const ofQuery = new AbortController().signal;
   await commands.clear(undefined, { signal: ofCommand });

@@ -44,7 +44,7 @@ import { EntryAges } from "./entry-ages.ts";
 import { NamespaceDuties } from "./namespace-duties.ts";
 import { StoreReply } from "./reply.ts";
 import { StoreLog } from "./store-log.ts";
-import type { TermDuties, TermDutiesDeps } from "./term-duties.ts";
+import { isServedByDuties, type TermDuties, type TermDutiesDeps } from "./term-duties.ts";
 
 export interface CoordinatorDeps extends Omit<TermDutiesDeps, "requestPoll" | "deferredReads"> {
   readonly host: CoordinatorHost;
@@ -79,7 +79,7 @@ export class StoreCoordinator implements Coordinator {
     };
   }
 
-  /** The watches and election observers that wait for a change, in all namespaces. */
+  /** The watches and observers that wait for a change, in all namespaces. */
   get watcherCount(): number {
     return this.#current?.duties.watcherCount ?? 0;
   }
@@ -118,7 +118,7 @@ export class StoreCoordinator implements Coordinator {
   open(bytes: Uint8Array, options: StoreReadOptions, respond: Respond): StoreRead {
     const { namespace: name = DEFAULT_NAMESPACE } = options;
     const query = isKvFormat(bytes) ? null : storeQueries.decode(bytes);
-    if (!(query?.renewLease ?? query?.watch ?? query?.watchMany ?? query?.awaitClaim ?? query?.observeElection))
+    if (query === null || !isServedByDuties(query))
       return {
         needsQuorum: true,
         serve: () => this.#afterBacklog(options, respond, () => respond(this.#answer(bytes, name))),

@@ -3,7 +3,7 @@
  * Each waits for some topics.
  */
 
-/** Queries whose time is over are found by a scan, at most this often. */
+/** Queries whose time is over are found by a scan, by default at most this often. */
 const SCAN_GAP_MS = 100;
 
 export interface HeldQuery {
@@ -24,9 +24,11 @@ export class HeldQueries<Query extends HeldQuery> {
   readonly #byTopic = new Map<string, Set<Query>>();
   #scanAtMs = Number.POSITIVE_INFINITY;
   readonly #index: TopicIndex | undefined;
+  readonly #scanGapMs: number;
 
-  constructor(index?: TopicIndex) {
+  constructor(index?: TopicIndex, scanGapMs = SCAN_GAP_MS) {
     this.#index = index;
+    this.#scanGapMs = scanGapMs;
   }
 
   get size(): number {
@@ -70,7 +72,7 @@ export class HeldQueries<Query extends HeldQuery> {
     for (const query of this.#all)
       if (query.untilMs <= nowMs) overdue.push(query);
       else nextMs = Math.min(nextMs, query.untilMs);
-    this.#scanAtMs = Math.max(nextMs, nowMs + SCAN_GAP_MS);
+    this.#scanAtMs = Math.max(nextMs, nowMs + this.#scanGapMs);
     return this.#remove(overdue);
   }
 

@@ -13,7 +13,7 @@ import type { Clock } from "../../../raft/ports/clock.ts";
 import { DEFAULT_NAMESPACE, type LeaderCommand } from "../../../raft/ports/store.ts";
 import type { StoredLease } from "../../../store/leases.ts";
 import type { Namespace } from "../../../store/namespaces.ts";
-import { leaseExpired } from "../../../store/refusal.ts";
+import { invalid, leaseExpired } from "../../../store/refusal.ts";
 import type { StoreState } from "../../../store/state.ts";
 import { RESPONSE_BYTES_MAX } from "../../../wire/client-codec.ts";
 import {
@@ -28,17 +28,16 @@ import { ClaimWaiters } from "./claim-waiters.ts";
 import type { DeferredReads } from "./deferred-reads.ts";
 import { GrantStreams } from "./grant-streams.ts";
 import { LeaseDeadlines } from "./lease-deadlines.ts";
+import { MachineObservers, type MachineObserversDeps } from "./machine-observers.ts";
 import { PresenceProbes } from "./presence.ts";
 import type { StoreReply } from "./reply.ts";
 import { StoreClock } from "./store-clock.ts";
 import { Watchers } from "./watchers.ts";
 
-export interface TermDutiesDeps {
+export interface TermDutiesDeps extends MachineObserversDeps {
   readonly clusterName: string;
   readonly link: NatsLink;
   readonly clock: Pick<Clock, "nowMs">;
-  /** Returns 16 random bytes in hex. */
-  readonly randomHex: () => string;
   readonly requestPoll: () => void;
   readonly deferredReads: DeferredReads;
 }
@@ -48,6 +47,11 @@ const RETRY_MS = 50;
 
 /** An upper bound for what a message holds besides the changes and entries of a watch. */
 const RESULT_OVERHEAD_BYTES = 1024;
+
+const SERVED_QUERIES = ["renewLease", "watch", "watchMany", "awaitClaim", "observeElection", "observeMachine"] as const;
+
+/** Whether a query is for `TermDuties.serve`. The others need only the store's state. */
+export const isServedByDuties = (query: Decoded<StoreQuery>): boolean => SERVED_QUERIES.some((body) => query[body]);
 
 export class TermDuties {
   readonly #deps: TermDutiesDeps;
@@ -60,6 +64,8 @@ export class TermDuties {
   readonly #watchers: Watchers;
   readonly #waiters: ClaimWaiters;
   readonly #grants: GrantStreams;
+  /** Null outside `default`, because no other namespace reaches the state machine. */
+  readonly #machine: MachineObservers | null;
   /** No command is issued before this time. It is Infinity while one is in the log and has not been applied. */
   #pausedUntilMs = 0;
 
@@ -82,6 +88,7 @@ export class TermDuties {
       requestPoll: pollSoon,
     });
     this.#grants = new GrantStreams(state);
+    this.#machine = namespace.name === DEFAULT_NAMESPACE ? new MachineObservers(state, deps) : null;
     this.#waiters = new ClaimWaiters(state, { placesTaken: () => this.watcherCount, requestPoll: pollSoon });
     const mayProbe = (subject: string): boolean => mayReplyTo(clusterName, namespace.name, subject);
     this.#probes = new PresenceProbes(link, state, mayProbe, (id) => {
@@ -100,19 +107,21 @@ export class TermDuties {
     };
   }
 
-  /** The watches and election observers that wait for a change. */
+  /** The watches, and the observers of elections and of the state machine, that wait for a change. */
   get watcherCount(): number {
-    return this.#watchers.size + this.#waiters.observerCount;
+    return this.#watchers.size + this.#waiters.observerCount + (this.#machine?.size ?? 0);
   }
 
   get wakeAtMs(): number {
     const waits = [this.#deadlines, this.#probes, this.#watchers, this.#waiters, this.#grants];
-    return waits.reduce((earliestMs, { wakeAtMs }) => Math.min(earliestMs, wakeAtMs), this.#commandAtMs);
+    const firstMs = Math.min(this.#commandAtMs, this.#machine?.wakeAtMs ?? Number.POSITIVE_INFINITY);
+    return waits.reduce((earliestMs, { wakeAtMs }) => Math.min(earliestMs, wakeAtMs), firstMs);
   }
 
   *heldWatches(): Generator<HeldWatch> {
     yield* this.#watchers.held();
     yield* this.#waiters.heldObservers();
+    yield* this.#machine?.held() ?? [];
   }
 
   /** Returns false if the lease has ended, if its end is decided, or if its client is evicted. */
@@ -131,13 +140,21 @@ export class TermDuties {
   }
 
   /** Serves a query that a quorum has confirmed, or that needs no confirmation. */
-  serve({ renewLease, watch, watchMany, awaitClaim, observeElection }: Decoded<StoreQuery>, reply: StoreReply): void {
+  serve(query: Decoded<StoreQuery>, reply: StoreReply): void {
+    const { renewLease, watch, watchMany, awaitClaim, observeElection, observeMachine } = query;
     if (watch) this.#watchers.serve(watch, reply, this.#deps.clock.nowMs());
     else if (watchMany) this.#watchers.serveMany(watchMany, reply, this.#deps.clock.nowMs());
     else if (awaitClaim?.waiting.length) this.#grants.serve(awaitClaim.leaseId, awaitClaim.waiting, reply);
     else if (awaitClaim) this.#waiters.awaitClaim(awaitClaim.leaseId, awaitClaim.claim, reply);
     else if (observeElection) this.#waiters.observe(observeElection.name, observeElection.knownToken, reply);
+    else if (observeMachine) this.#observeMachine(observeMachine.knownVersion, reply);
     else reply.send(this.#answerRenewal(renewLease?.lease ?? null));
+  }
+
+  #observeMachine(knownVersion: string, reply: StoreReply): void {
+    const allowed = "default, because only that namespace reaches the state machine";
+    if (this.#machine === null) throw invalid("namespace", this.#namespace.name, allowed);
+    this.#machine.serve(knownVersion, reply, this.watcherCount, this.#deps.clock.nowMs());
   }
 
   #answerRenewal(ref: Decoded<LeaseRef> | null): StoreResult {
@@ -159,6 +176,7 @@ export class TermDuties {
     this.#grants.poll(nowMs);
     this.#waiters.poll(nowMs);
     this.#watchers.poll(nowMs);
+    this.#machine?.poll(nowMs);
     this.#probes.poll(nowMs);
     this.#deadlines.findOverdue(nowMs);
     return nowMs < this.#commandAtMs ? [] : [this.#command(nowMs)];
@@ -174,6 +192,7 @@ export class TermDuties {
     this.#watchers.close();
     this.#waiters.close();
     this.#grants.close();
+    this.#machine?.close();
   }
 
   get #commandAtMs(): number {

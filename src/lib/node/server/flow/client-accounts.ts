@@ -35,6 +35,8 @@ export class ClientAccount {
   readonly admittedSequences = new Map<number, number>();
   /** The id of the lease that the client renewed most recently, or null. */
   leaseId: string | null = null;
+  /** The leader paces the client's live queries by these reads (`coordinator/machine-observers.ts`). */
+  readonly repeatedReads = { costMs: 0, lastAtMs: Number.NEGATIVE_INFINITY };
   /** The number of requests in the current period. `bytes` and `cpuMs` cover the same period. */
   requests = 0;
   bytes = 0;

@@ -26,6 +26,7 @@ import {
   type Respond,
 } from "../../../raft/ports/client-listener.ts";
 import type { Clock } from "../../../raft/ports/clock.ts";
+import { resultDigest } from "../../../wire/client-codec.ts";
 import { priorityOf } from "../../../wire/priority.ts";
 import { storeQueries } from "../../../wire/store-codec.ts";
 import { type ClientAccount, COST_PER_MS, REQUEST_COST } from "./client-accounts.ts";
@@ -73,6 +74,9 @@ export const CLAIMS_WITHOUT_ROOM_MAX = 16;
 /** After this many reads about claims in a row, one bulk read is served, so that bulk reads do not starve. */
 export const CLAIMS_IN_A_ROW_MAX = 32;
 
+/** The time that a read takes before it is served: it is decoded and admitted. */
+const ADMISSION_MS = 0.02;
+
 const TOO_MANY = failureResponse("OVERLOADED", "too many reads are waiting: try again later");
 export const TOO_LATE = failureResponse("OVERLOADED", "the leader cannot keep up with the reads: try again later");
 
@@ -84,6 +88,8 @@ interface Waiting extends Job {
   readonly respond: Respond;
   readonly queuedAtMs: number;
   readonly deadlineMs: number;
+  /** The read has a `knownDigest`, so a live query repeats it. */
+  readonly isRepeated?: boolean;
 }
 
 export interface ReadSchedulerDeps {
@@ -169,11 +175,12 @@ export class ReadScheduler {
         queuedAtMs,
         deadlineMs,
         expectedCost: expectedBytes,
+        isRepeated: read.knownDigest !== undefined,
       });
     };
     const answer: Respond = (response) => {
       stopCounting();
-      respond(fitted(response, read));
+      respond(fitted(withoutKnownResult(response, read), read));
     };
     admit(read.store?.waitMs ? { ...read, sender: client } : read, answer, enqueue);
   }
@@ -266,7 +273,7 @@ export class ReadScheduler {
   }
 
   /** Serves a read, and returns what it has cost. */
-  #run({ client, serve }: Waiting): number {
+  #run({ client, serve, isRepeated }: Waiting): number {
     const { clock, uplink } = this.#deps;
     this.#servedWithoutRoom = uplink.hasRoom ? 0 : this.#servedWithoutRoom + 1;
     const startMs = clock.nowMs();
@@ -276,6 +283,10 @@ export class ReadScheduler {
     uplink.sent(client.bytes - bytesBefore);
     this.#spentMs += tookMs;
     client.cpuMs += tookMs;
+    if (isRepeated) {
+      client.repeatedReads.costMs += ADMISSION_MS + tookMs;
+      client.repeatedReads.lastAtMs = startMs + tookMs;
+    }
     // The charged time is capped, so that a garbage collection or a descheduled thread does not use up the share of
     // whichever client was being served.
     return REQUEST_COST + (client.bytes - bytesBefore) + Math.min(tookMs, SLICE_MS) * COST_PER_MS;
@@ -286,6 +297,13 @@ export class ReadScheduler {
 function refuse(respond: Respond, refusal: ClientResponse): number {
   respond(refusal);
   return 0;
+}
+
+/** Empties a result that the client has already. */
+function withoutKnownResult(response: ClientResponse, { knownDigest }: ClientRead): ClientResponse {
+  if (knownDigest === undefined || response.type !== "ok") return response;
+  const isKnown = Buffer.compare(resultDigest(response.result), knownDigest) === 0;
+  return isKnown ? { ...response, result: new Uint8Array() } : response;
 }
 
 /** If the result exceeds the read's `resultBytesMax`, returns a refusal that states the result's size instead. */

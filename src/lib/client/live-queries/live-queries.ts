@@ -1,0 +1,143 @@
+/**
+ * The live queries of one client. They share one held read (`ObserveMachine` in proto/store.proto), whose answer, the
+ * *notice*, says only that the state machine has a new version. Each live query then asks its ordinary query again, but
+ * only when its consumer waits for the next result.
+ *
+ * Invariants:
+ * - A result counts for the version that had arrived when its query was sent. So no change is missed.
+ * - A query is linearizable, and is sent after the previous result has arrived. So results never go back in time.
+ */
+import { GraftError, isGraftError } from "../../errors.ts";
+import { linkSignals } from "../../platform/signals.ts";
+import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
+import { resultDigest } from "../../wire/client-codec.ts";
+import { HOLD_MS, hasCode, isTemporary } from "../calls/store-access.ts";
+import type { ClientContext } from "../context.ts";
+import type { SessionActivity } from "../session/activity.ts";
+import { machineUnavailable } from "../session/namespace.ts";
+import type { ProposalClient } from "../session/session-client.ts";
+import { QueryRounds, type Question } from "./query-rounds.ts";
+import { RoundPace } from "./round-pace.ts";
+import { SharedRequest } from "./shared-request.ts";
+
+/** The leader answers a client that knows no version at once, and takes no place under the limit `watchers` for it. */
+const NO_VERSION = "";
+
+interface Answer {
+  readonly version: string;
+  readonly digest: Uint8Array;
+  /** Null if the result is the one that the question knew. */
+  readonly result: Uint8Array | null;
+}
+
+export class LiveQueries {
+  readonly #client: ProposalClient;
+  readonly #context: ClientContext;
+  readonly #activity: SessionActivity;
+  readonly #pace: RoundPace;
+  /** A first result waits for no pause, so it has rounds of its own. */
+  readonly #firstRounds: QueryRounds<Answer>;
+  readonly #laterRounds: QueryRounds<Answer>;
+  #notice = { version: NO_VERSION, index: 0 };
+  /** The held read. The leader keeps it even if it is abandoned, so a new live query joins it in any case. */
+  #observation: SharedRequest<void> | null = null;
+  /** The number of held reads that have had a place under the limit `watchers`, and were answered. */
+  #placesHad = 0;
+  #wasRefused = false;
+
+  constructor(client: ProposalClient, context: ClientContext, activity: SessionActivity) {
+    const { clock, closing } = context;
+    this.#client = client;
+    this.#context = context;
+    this.#activity = activity;
+    this.#pace = new RoundPace(clock, activity, closing);
+    const send = (question: Question, signal: AbortSignal): Promise<Answer> => this.#send(question, signal);
+    this.#firstRounds = new QueryRounds({ clock, send, pace: (sendRound) => sendRound() });
+    this.#laterRounds = new QueryRounds({ clock, send, pace: (sendRound) => this.#pace.run(sendRound) });
+  }
+
+  /** Yields the encoded result of `query`, and then each different one. It ends with `signals` or the client. */
+  async *follow(query: Uint8Array, signals: readonly (AbortSignal | undefined)[]): AsyncGenerator<Uint8Array, void> {
+    const { store, monitor, closing } = this.#context;
+    if (this.#client.namespace !== DEFAULT_NAMESPACE) throw machineUnavailable(this.#client.namespace);
+    const { signal, unlink } = linkSignals(...signals, closing);
+    const placesBefore = this.#placesHad;
+    // The client gives up its place with each notice. So a live query that has had one waits for a free place.
+    const mayPass = (error: unknown): boolean =>
+      isTemporary(error) || (hasCode(error, "LIMIT_EXCEEDED") && this.#placesHad > placesBefore);
+    let version = NO_VERSION;
+    let knownDigest: Uint8Array | undefined;
+    monitor.hasEndlessCall = true;
+    monitor.counts.watches += 1;
+    try {
+      for (;;) {
+        while (version === this.#notice.version) await store.persist(() => this.#nextNotice(signal), signal, mayPass);
+        const rounds = knownDigest === undefined ? this.#firstRounds : this.#laterRounds;
+        const answer: Answer = await store.persist(() => rounds.ask({ query, knownDigest }, signal), signal);
+        signal.throwIfAborted();
+        version = answer.version;
+        knownDigest = answer.digest;
+        if (answer.result !== null) yield answer.result;
+      }
+    } catch (error) {
+      if (!signal.aborted) throw error;
+    } finally {
+      monitor.counts.watches -= 1;
+      unlink();
+    }
+  }
+
+  /** Resolves when the held read has ended. The version may be the same as before. */
+  #nextNotice(signal: AbortSignal): Promise<void> {
+    if (this.#observation !== null) return this.#observation.join(signal);
+    const observation = new SharedRequest<void>();
+    this.#observation = observation;
+    const observing = this.#observe(observation.abandoned).finally(() => {
+      this.#observation = null;
+    });
+    void observation.settleWith(observing);
+    return observation.join(signal);
+  }
+
+  async #observe(abandoned: AbortSignal): Promise<void> {
+    const { store, clock } = this.#context;
+    // While the client waits for a place, every other request asks for the version alone, so that changes still arrive.
+    const knownVersion = this.#wasRefused ? NO_VERSION : this.#notice.version;
+    this.#wasRefused = false;
+    try {
+      const notice = await store.query({ observeMachine: { knownVersion } }, { waitMs: HOLD_MS, signal: abandoned });
+      this.#notice = { version: notice.machineVersion, index: notice.revision };
+      if (knownVersion !== NO_VERSION) this.#placesHad += 1;
+      this.#pace.noteRead(clock.nowMs() - notice.sentAtMs);
+    } catch (error) {
+      if (abandoned.aborted) return;
+      this.#wasRefused = hasCode(error, "LIMIT_EXCEEDED");
+      throw isUnknownQuery(error) ? leaderTooOld(this.#activity.leader) : error;
+    }
+  }
+
+  async #send({ query, knownDigest }: Question, signal: AbortSignal): Promise<Answer> {
+    const { clock } = this.#context;
+    const notice = this.#notice;
+    const sentAtMs = clock.nowMs();
+    const { result, index } = await this.#client.query(query, "linearizable", { signal }, knownDigest);
+    this.#pace.noteRead(clock.nowMs() - sentAtMs);
+    if (index > notice.index) this.#pace.noteLogAhead();
+    const digest = knownDigest !== undefined && result.length === 0 ? knownDigest : resultDigest(result);
+    // A leader of the previous release ignores the digest, and sends an unchanged result too.
+    const isKnown = knownDigest !== undefined && Buffer.compare(digest, knownDigest) === 0;
+    return { version: notice.version, digest, result: isKnown ? null : result };
+  }
+}
+
+/** This is how a leader of the previous release refuses `ObserveMachine`. */
+const isUnknownQuery = (error: unknown): boolean =>
+  isGraftError(error) && error.code === "INVALID_OPTION" && error.values.option === "query";
+
+function leaderTooOld(leader: string | null): GraftError {
+  const reason = `the leader${leader === null ? "" : ` ${leader}`} runs a release without live queries`;
+  return new GraftError("FEATURE_NOT_ENABLED", `${reason}: upgrade all nodes`, {
+    reason,
+    nodes: leader ?? "the leader",
+  });
+}
