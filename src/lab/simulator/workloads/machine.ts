@@ -4,7 +4,8 @@
  * For others the validator returns a promise, as Zod does when it lacks the stack. These must never be applied.
  *
  * Each start of a node brings another version of the handler and of `initial`, and no two runs give the same state.
- * Some commands have an outcome that is large enough to count in the leader's window for outcomes.
+ * Some commands have an outcome that is large enough to count in the leader's window for outcomes. Live queries follow
+ * the count (`live-counts.ts`).
  */
 import type { Graft } from "../../../lib/client/graft.ts";
 import { codeOf, isGraftError } from "../../../lib/errors.ts";
@@ -13,6 +14,7 @@ import { defineMachine } from "../../../lib/store/machine/definition.ts";
 import type { OutcomeRun } from "../../../lib/store/machine/outcomes.ts";
 import { TypedMachine } from "../../../lib/store/machine/typed-machine.ts";
 import { times } from "../../workload/greedy/load-client.ts";
+import { LiveCounts } from "./live-counts.ts";
 import { Loops, type Workload, type WorkloadDeps } from "./workload.ts";
 
 /** A fragile command overflows the stack if the count is a multiple of this. */
@@ -141,7 +143,10 @@ export class MachineWorkload extends Loops implements Workload {
   #ids = 0;
   /** The highest count that a client has read. */
   #count = 0;
+  /** The highest count that a node has applied. */
+  #appliedCount = 0;
   #founder: number | null = null;
+  #liveCounts: LiveCounts | null = null;
 
   constructor(deps: WorkloadDeps) {
     super(deps);
@@ -154,6 +159,7 @@ export class MachineWorkload extends Loops implements Workload {
         const id = after.recent.at(-1)?.id ?? 0;
         const first = counts.get(id) ?? before.count;
         counts.set(id, before.count);
+        this.#appliedCount = Math.max(this.#appliedCount, after.count);
         if (first !== before.count)
           this.#report(`command ${id} was applied on the states ${first} and ${before.count}`);
         if (after.count !== before.count + 1 || !tried.has(JSON.stringify(after)))
@@ -173,6 +179,21 @@ export class MachineWorkload extends Loops implements Workload {
       void this.repeat("a pipeline of commands", () => this.#pipeline(graft), pauseMs);
     const reader = environment.connect("m3");
     void this.repeat("a stale query", () => this.#checkFounder(reader), pauseMs);
+    const { watch } = reader.machine<ReturnType<typeof counter>>();
+    this.#liveCounts = new LiveCounts({
+      environment,
+      rng: rng.fork("live"),
+      watch: (signal) => watch.count(undefined, { signal }),
+      knownCount: () => this.#count,
+    });
+  }
+
+  override unfinished(): string | null {
+    return super.unfinished() ?? this.#liveCounts?.behind(this.#appliedCount) ?? null;
+  }
+
+  check(): void {
+    this.#liveCounts?.stop();
   }
 
   async #checkFounder(graft: Graft): Promise<void> {
