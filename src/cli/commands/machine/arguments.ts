@@ -7,7 +7,7 @@ import { DEFAULT_NAMESPACE } from "../../../lib/raft/ports/store.ts";
 import { isHandlerName, NAME_CHARACTERS_MAX, RESERVED_NAMES } from "../../../lib/store/machine/definition.ts";
 import { fileName, optionalFlag, parseOneOf, required } from "../../args/arguments.ts";
 import { clientFlags, type StoreTarget, targetOf } from "../../args/client-flags.ts";
-import { valueFlag } from "../../args/flags.ts";
+import { switchFlag, valueFlag } from "../../args/flags.ts";
 import { typed as shownArgument, usageError } from "../../args/usage.ts";
 import type { TypedCommand } from "../../framework/define-command.ts";
 
@@ -30,6 +30,7 @@ export interface CallSettings {
   /** Undefined if none was given. */
   readonly input: unknown;
   readonly consistency: (typeof CONSISTENCIES)[number];
+  readonly isWatching: boolean;
   readonly target: StoreTarget;
 }
 
@@ -62,13 +63,16 @@ export const MACHINE_SYNTAX = {
       synonyms: ["file", "from"],
     }),
     valueFlag("consistency", CONSISTENCIES.join("|"), "linearizable", { help: machineText("help.consistency") }),
+    // A variable must never keep a script's query from ending.
+    switchFlag("watch", { help: machineText("help.watch"), variable: null, synonyms: ["follow"] }),
   ],
-  takenBy: { backup: ["get"], consistency: ["query"] },
+  takenBy: { backup: ["get"], consistency: ["query"], watch: ["query"] },
   flagHelp: { timeout: machineText("help.timeout") },
   examples: [
     ["get rooms 101", machineText("example.get")],
     ["get --backup orders.backup", machineText("example.backup")],
     [`query left '"tea"'`, machineText("example.query")],
+    [`query left '"tea"' --watch`, machineText("example.watch")],
     [`call take '${EXAMPLE_INPUT}'`, machineText("example.call")],
   ],
   exit: machineText("exit"),
@@ -97,11 +101,16 @@ function callSettingsOf(typed: TypedCommand): CallSettings {
   if (name === undefined || more.length > 0) throw typed.badArguments();
   if (!isHandlerName(name) || RESERVED_NAMES.includes(name))
     throw usageError(machineText("badName", { name: `"${shownArgument(name)}"`, max: NAME_CHARACTERS_MAX }));
+  const consistency = required(typed.given, "consistency", parseOneOf(CONSISTENCIES));
+  const isWatching = typed.given.has("watch");
+  if (isWatching && consistency === "stale" && typed.given.typed.has("consistency"))
+    throw usageError(machineText("staleWatch"));
   return {
     type: typed.command === "query" ? "query" : "call",
     name,
     input: json === undefined ? undefined : parseInput(json),
-    consistency: required(typed.given, "consistency", parseOneOf(CONSISTENCIES)),
+    consistency,
+    isWatching,
     target: machineTargetOf(typed),
   };
 }

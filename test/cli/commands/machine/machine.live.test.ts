@@ -3,8 +3,12 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { MACHINE_COMMAND } from "../../../../src/cli/commands/machine/command.ts";
+import { runCommand } from "../../../../src/cli/framework/command.ts";
 import { type Cluster, startCluster } from "../../../../src/index.ts";
+import { eventually } from "../../../support/eventually.ts";
 import { STEADY } from "../../../support/live-cluster.ts";
+import { FakeEnvironment } from "../../fake-environment.ts";
 import { runMachine } from "./run-machine.ts";
 
 const stateMachine = join(import.meta.dirname, "../../../released/ledger-machine.mjs");
@@ -57,4 +61,51 @@ test.each([
   ["query", "add"],
 ])("%s fails for %s, which is the name of another kind of handler", async (kind, name) => {
   expect(await machine(kind, name)).toEqual({ code: 1, stdout: "", stderr: expect.stringContaining(`"${name}"`) });
+});
+
+test.each([
+  [
+    "as indented JSON",
+    [],
+    (text: string) =>
+      text
+        .split(/(?<=^})\n/m)
+        .slice(0, -1)
+        .map((one) => JSON.parse(one)),
+  ],
+  [
+    "as JSON lines",
+    ["--json"],
+    (text: string) =>
+      text
+        .split("\n")
+        .slice(0, -1)
+        .map((one) => JSON.parse(one).value),
+  ],
+])("query --watch prints each result %s, and exits with 0 at SIGINT", async (account, flags, resultsIn) => {
+  const { environment, stdout, stderr, signals } = new FakeEnvironment({
+    args: ["query", "all", "--watch", ...flags, ...where],
+  });
+  const exited = runCommand(MACHINE_COMMAND, environment);
+  const balances = () => resultsIn(stdout.text).map(({ accounts }) => accounts[account]?.balance);
+  for (const expected of [[undefined], [undefined, 1], [undefined, 1, 2]]) {
+    await eventually(() => expect(balances()).toEqual(expected));
+    if (expected.length < 3) await add(account, 1);
+  }
+  signals.emit("SIGINT");
+  expect([await exited, stderr.text]).toEqual([0, ""]);
+});
+
+test("query --watch fails for an unknown query, and for a cluster that does not answer", async () => {
+  expect(await machine("query", "al", "--watch")).toMatchObject({ code: 1, stderr: expect.stringContaining('"al"') });
+  const mistyped = ["--name", "mistyped", ...where.slice(2, 4), "--timeout", "300ms"];
+  expect(await runMachine("query", "all", "--watch", ...mistyped)).toMatchObject({ code: 1, stdout: "" });
+});
+
+test.each([
+  ["query", "all", "--consistency", "stale"],
+  ["call", "add"],
+  ["get", "accounts"],
+])("--watch is wrong usage with %s %s", async (...args) => {
+  expect(await machine(...args, "--watch")).toMatchObject({ code: 2, stderr: expect.stringContaining("--watch") });
 });
