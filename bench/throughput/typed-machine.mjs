@@ -1,12 +1,10 @@
 // Measures the commands of a typed state machine on three nodes: the nodes' CPU time, the latency, and a restart.
 //   node bench/throughput/typed-machine.mjs counter|map|queue|slow [DIST]
 // DIST is the `dist` folder of the release to measure. It needs Linux and nats-server, and prints one line of JSON.
-import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
-import { pathToFileURL } from "node:url";
-import { clearClusterVariables, cpuMsOf, scratch, startNatsServer } from "./processes.mjs";
+import { join } from "node:path";
+import { machineSite } from "./machine-site.mjs";
+import { clearClusterVariables, cpuMsOf } from "./processes.mjs";
 
 const CASES = {
   counter: { count: 40_000, initial: "{ n: 0 }", handler: "state.n += 1" },
@@ -39,25 +37,10 @@ if (!Object.hasOwn(CASES, name)) {
 const { count, initial, handler } = CASES[name];
 
 clearClusterVariables();
-const { folder, children } = scratch("graft-typed-");
-const servers = await startNatsServer(children);
-const entry = pathToFileURL(resolve(dist, "index.js")).href;
-const module = join(folder, "machine.mjs");
-writeFileSync(
-  module,
-  `import { defineMachine } from "${entry}";
-export default defineMachine({ initial: () => (${initial}), commands: { run(state, n) { ${handler}; } } });`,
+const { servers, entry, startNode } = await machineSite(
+  dist,
+  `{ initial: () => (${initial}), commands: { run(state, n) { ${handler}; } } }`,
 );
-
-async function startNode(id) {
-  const flags = ["--size", "3", "--nats", servers, "--election-timeout", "3s-4s", "--state-machine", module];
-  const args = [resolve(dist, "graft.js"), "node", "--data", join(folder, id), "--lang", "en", ...flags];
-  const node = spawn(process.execPath, args, { stdio: ["ignore", "pipe", "ignore"] });
-  children.push(node);
-  for (let output = ""; !output.includes(`${id} started`); ) output += await once(node.stdout, "data");
-  node.stdout.resume();
-  return node;
-}
 
 /** Sends `total` commands, and returns their latencies in ascending order. */
 async function send(commands, total) {
