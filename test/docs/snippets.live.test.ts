@@ -39,7 +39,7 @@ const VARIABLES = {
 
 /** These names stand for the reader's own code. */
 const PLACEHOLDERS =
-  `applyAll callVendor charge db handle listener migrate nextJob nextMail onLeaderChange pay refreshCache replaceAll
+  `applyAll callVendor charge db hall handle listener migrate nextJob nextMail onLeaderChange pay refreshCache replaceAll
   route sellTea send sendInvoices sendMails sendNextInvoice sendNextMail sendReport serve showLeaderBadge sweep`.split(
     /\s+/,
   );
