@@ -14,7 +14,7 @@ import {
 } from "../../store/keys/format.ts";
 import { decodeStoreResult, encodeStoreQuery } from "../../wire/store-messages.ts";
 import { checkedKey, checkedText, type Value } from "../values/kv-arguments.ts";
-import { entryOf, type KvEntry, type StoredEntry } from "../values/kv-entry.ts";
+import { entryOf, type KvEntry, type StoredEntry, withValueText } from "../values/kv-entry.ts";
 import { type CallOptions, checkedQueryOptions, type QueryOptions, signalIn } from "./arguments.ts";
 import {
   type CasOutcome,
@@ -150,7 +150,7 @@ export class KvClient {
     options?: Omit<ListOptions, "prefix">,
   ): Promise<ListPage<StoredEntry>> {
     const page = await this.#list(listOptions(prefixOrOptions, options), true);
-    return { ...page, items: page.items.map(({ key, revision, value }) => entryOf(key, revision, value)) };
+    return { ...page, items: page.items.map(withValueText) };
   }
 
   /** Works like `list`, but leaves out the values. */

@@ -116,3 +116,20 @@ test(
     expect(sim.committed).toBe(committed);
   }, "cluster of 1"),
 );
+
+test(
+  "json().list has at most a page of checks under way at once",
+  simulated(async (sim) => {
+    const { kv } = sim.client();
+    await fill(kv);
+    const checks = { now: 0, most: 0 };
+    const validate = async (value: unknown) => {
+      checks.most = Math.max(checks.most, ++checks.now);
+      await sim.sleep(1);
+      checks.now -= 1;
+      return { value };
+    };
+    const { items } = await kv.json("p/", { "~standard": { validate } }).list();
+    expect([items.length, checks.most]).toEqual([KEYS.length, 1000]);
+  }, "cluster of 1"),
+);
