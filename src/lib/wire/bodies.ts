@@ -59,6 +59,7 @@ export function putBody(wire: WireEnvelope, body: Body): void {
         connection: body.connection === undefined ? "" : checkedConnection(body.connection),
         diskFull: body.isDiskFull === true,
         commonCommands: body.commonCommands ?? "",
+        extraCommands: body.extraCommands ?? "",
       };
       return;
     case "heartbeatAck":
@@ -199,7 +200,7 @@ function voteResponse({
 }
 
 function heartbeat(fields: Fields<"heartbeat">): Heartbeat | DecodeProblem {
-  const { round, commitIndex, successor, connection, commonCommands } = fields;
+  const { round, commitIndex, successor, connection, commonCommands, extraCommands } = fields;
   if ((successor !== "" && !isName(successor)) || (connection !== "" && !isConnection(connection))) return "outOfRange";
   return {
     type: "heartbeat",
@@ -209,6 +210,7 @@ function heartbeat(fields: Fields<"heartbeat">): Heartbeat | DecodeProblem {
     ...(connection === "" ? {} : { connection }),
     ...(fields.diskFull && { isDiskFull: true as const }),
     ...(commonCommands !== "" && { commonCommands }),
+    ...(extraCommands !== "" && { extraCommands }),
   };
 }
 

@@ -84,7 +84,7 @@ export const ENVELOPE: Shape = shapeOf({
   18: PLAIN,
   19: PLAIN,
   20: PLAIN,
-  21: message(shapeOf({ 3: NAME, 4: text(CONNECTION_BYTES_MAX), 6: COMMANDS })),
+  21: message(shapeOf({ 3: NAME, 4: text(CONNECTION_BYTES_MAX), 6: COMMANDS, 7: COMMANDS })),
   22: message(shapeOf({ 9: COMMANDS, 12: text(STATE_DIGEST_BYTES_MAX), 15: COMMANDS })),
   23: PLAIN,
   32: message(shapeOf({ 4: repeated(ENTRY, ENTRIES, ENTRIES_MAX) })),

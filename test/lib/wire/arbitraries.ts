@@ -108,6 +108,7 @@ const freeBody: fc.Arbitrary<Body> = fc.oneof(
       connection: fc.stringMatching(/^[!-~]{1,96}$/),
       isDiskFull: fc.constant(true as const),
       commonCommands: name,
+      extraCommands: name,
     },
     { requiredKeys: ["type", "round", "commitIndex"] },
   ),
