@@ -68,6 +68,7 @@ export interface MachineClient<Definition extends MachineDefinition> {
    * throws what the query throws, LIMIT_EXCEEDED at the limit `watchers`, and FEATURE_NOT_ENABLED if the leader's
    * release has no live queries.
    * @example
+   * const stock = graft.machine<typeof definition>();
    * for await (const left of stock.watch.left("tea", { signal })) console.log(left);
    */
   readonly watch: {
