@@ -46,6 +46,25 @@ test.each([
 );
 
 test(
+  "clients whose rounds are out of step do not keep the leader busy in turns",
+  withHalls(async (sim) => {
+    const { commands } = sim.hall();
+    const write = () => commands.book("a").then(() => sim.sleep(10));
+    sim.queryMs = 5;
+    for (let client = 0; client < 20; client++) {
+      consume(sim.hall().watch.count());
+      await write();
+    }
+    await timesMs(sim, 500, write);
+    const { runs } = sim;
+    await timesMs(sim, 2000, write);
+    const share = ((sim.runs - runs) * sim.queryMs) / 2000;
+    expect(share).toBeGreaterThan(0.1);
+    expect(share).toBeLessThan(0.55);
+  }),
+);
+
+test(
   "a client's ordinary query does not wait for a whole round of its live queries",
   withHalls(async (sim) => {
     const { halls } = await watchers(sim, 1, 1000);

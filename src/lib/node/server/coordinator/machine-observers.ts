@@ -14,7 +14,7 @@ import type { StoreState } from "../../../store/state.ts";
 import { HeldQueries, type HeldQuery } from "./held-queries.ts";
 import type { StoreReply } from "./reply.ts";
 
-/** With this factor, live queries take a quarter to a third of the leader's time, unless `REST_MS_MAX` is reached. */
+/** With this factor, live queries take up to about half of the leader's time, unless `REST_MS_MAX` is reached. */
 const REST_PER_COST = 3;
 export const REST_MS_MAX = 1000;
 /** What a client's round costs the leader besides its queries: the messages, and two confirmations by a majority. */
