@@ -24,7 +24,7 @@ import { allMembers } from "./quorum.ts";
 import { assignReadIndexes, assignReadRound, confirmReads, needsReadRound } from "./read-index.ts";
 import { advanceCommit, detectLostEntries } from "./replication.ts";
 import { type Candidate, configurationIn, type Leader, progressOf, quorumProgress, type ServerState } from "./state.ts";
-import { driveTransfer, stepDown } from "./transfer.ts";
+import { driveTransfer, expireTransfer, stepDown } from "./transfer.ts";
 import { appendToLog, send, type Turn } from "./turn.ts";
 
 /**
@@ -91,7 +91,7 @@ export const quorumContactMs = (state: ServerState, leader: Leader, nowMs: numbe
  */
 export function wakeLeader(turn: Turn, leader: Leader): void {
   const { state, nowMs } = turn;
-  if (leader.transfer !== null && nowMs >= leader.transfer.deadlineMs) leader.transfer = null;
+  expireTransfer(state, leader, nowMs);
   if (nowMs - quorumContactMs(state, leader, nowMs) > state.timing.electionTimeoutMaxMs)
     becomeFollower(turn, "lostQuorum");
   else if (leaderDiskHangs(state, leader, nowMs)) stepDownForDisk(turn, leader);

@@ -3,14 +3,16 @@
  *
  * The leader accepts no commands while `leader.transfer` is set, so its log stops growing. It sends TimeoutNow when the
  * target's `matchIndex` reaches the end of that log. The leader stays in office until another server starts a new term;
- * if none does before `deadlineMs`, the transfer is abandoned.
+ * if none does in time, the transfer is abandoned.
  */
 
+import { isResponsive } from "./contact.ts";
 import type { Cause } from "./effect.ts";
 import { successorOf } from "./extensions/succession.ts";
 import { HUNG_SYNC_MS, majoritySyncMs, ownSyncMs, reportedSyncMs } from "./extensions/sync-time.ts";
 import { becomeFollower } from "./follower.ts";
 import { lastPosition } from "./log.ts";
+import type { Progress } from "./progress.ts";
 import { memberOf } from "./quorum.ts";
 import { configurationIn, type Leader, type ServerState, type Transfer } from "./state.ts";
 import { answer, refuse, send, type Turn } from "./turn.ts";
@@ -38,24 +40,43 @@ export function transferLeadership(turn: Turn, requestId: number, to: NodeId | n
 const CATCH_UP_SYNCS = 3;
 
 /**
- * Returns how long a transfer may take: the time that the target needs for its syncs, and at least the shortest
- * election timeout. Commands wait meanwhile, so a slow target gets more than the longest election timeout only if a
- * majority is as slow. Every command then waits for such syncs anyway.
+ * Returns how long commands may wait for `target`. That is more than the longest election timeout only while the target
+ * answers and a majority is slow, because every command then waits for such syncs anyway.
+ */
+function allowedMs(state: ServerState, leader: Leader, target: Progress | undefined, nowMs: number): number {
+  const { electionTimeoutMaxMs } = state.timing;
+  if (target === undefined || !isResponsive(state, target, nowMs)) return electionTimeoutMaxMs;
+  const majorityMs = majoritySyncMs(state, leader, ownSyncMs(state, nowMs), nowMs);
+  return Math.max(electionTimeoutMaxMs, CATCH_UP_SYNCS * majorityMs);
+}
+
+/**
+ * Returns how long a transfer may take: the time that the target needs for its syncs, as far as commands may wait, and
+ * at least the shortest election timeout.
  */
 export function transferTimeoutMs(state: ServerState, leader: Leader, to: NodeId | null, nowMs: number): number {
   const target = leader.progress.get(to ?? successorOf(state, leader, nowMs) ?? "");
-  const { electionTimeoutMinMs, electionTimeoutMaxMs } = state.timing;
   const neededMs = target === undefined ? 0 : CATCH_UP_SYNCS * Math.min(reportedSyncMs(target), HUNG_SYNC_MS);
-  const majorityMs = majoritySyncMs(state, leader, ownSyncMs(state, nowMs), nowMs);
-  const allowedMs = Math.max(electionTimeoutMaxMs, CATCH_UP_SYNCS * majorityMs);
-  return Math.max(electionTimeoutMinMs, Math.min(neededMs, allowedMs));
+  return Math.max(state.timing.electionTimeoutMinMs, Math.min(neededMs, allowedMs(state, leader, target, nowMs)));
 }
 
 export const newTransfer = (state: ServerState, leader: Leader, to: NodeId, nowMs: number): Transfer => ({
   to,
+  startedMs: nowMs,
   deadlineMs: nowMs + transferTimeoutMs(state, leader, to, nowMs),
   timeoutNowSent: false,
 });
+
+/**
+ * Abandons a transfer whose time is up. A majority may have become fast since the transfer began, or the target may
+ * have failed, so this can happen before the deadline.
+ */
+export function expireTransfer(state: ServerState, leader: Leader, nowMs: number): void {
+  if (leader.transfer === null) return;
+  const { to, startedMs, deadlineMs } = leader.transfer;
+  const allowedUntilMs = startedMs + allowedMs(state, leader, leader.progress.get(to), nowMs);
+  if (nowMs >= Math.min(deadlineMs, allowedUntilMs)) leader.transfer = null;
+}
 
 /** Returns true if the target was told to campaign. It will lead soon, unless the transfer times out. */
 export const hasSentTimeoutNow = ({ role }: ServerState): boolean =>

@@ -62,6 +62,7 @@ async function violationsOf({ deadFor, lasts, priority }: Transfer): Promise<str
       role.progress.get(id).priority = priority;
       leader.transferLeadership(id);
       await environment.sleep(10);
+      role.transfer.startedMs += (lasts - 1) * TIMEOUT_MS;
       role.transfer.deadlineMs += (lasts - 1) * TIMEOUT_MS;
     },
   };

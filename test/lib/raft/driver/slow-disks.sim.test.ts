@@ -231,6 +231,26 @@ describe("a leader with a fast disk, under load,", () => {
     expect([load(1_000).writes.length, leaders()]).toEqual([10, ["n1"]]);
     await expect(done).rejects.toMatchObject({ code: "TIMED_OUT", values: { timeoutMs: 1_000 } });
   });
+
+  test.each([
+    ["n2 is back with a fast disk", "n2", ({ rig }) => rig.isolated.clear()],
+    ["the target falls silent", null, ({ rig }) => rig.isolated.add("n3")],
+  ])("gives up a transfer that began under a slow majority, once %s", async (_, absent, change) => {
+    const cluster = await running();
+    const { rig, syncMs, load, leaders, nodes } = cluster;
+    if (absent === null) syncMs[1] = 8_000;
+    else rig.isolated.add(absent);
+    syncMs[2] = 8_000;
+    load(6_000);
+    const failures = [];
+    nodes[0].driver.transferLeadership("n3").catch(({ code }) => failures.push(code));
+    load(1_500);
+    expect(nodes[0].state.role.transfer).not.toBeNull();
+    change(cluster);
+    load(1_200);
+    await new Promise(setImmediate);
+    expect([nodes[0].state.role.transfer, failures, leaders()]).toEqual([null, ["TIMED_OUT"], ["n1"]]);
+  });
 });
 
 test("a leader that was just elected hands over to a node with a slow disk, and not to its silent predecessor", async () => {

@@ -165,7 +165,9 @@ export class Handovers implements DepartureHost {
     this.#changes.poll(state);
     this.#removalChecks.poll();
     const { role } = state;
-    if (role.name !== "leader" || role.offeredTo === undefined || role.offerAtMs === this.#lastOfferAtMs) return;
+    if (role.name !== "leader") return;
+    if (role.transfer === null) this.#transfers.abandoned();
+    if (role.offeredTo === undefined || role.offerAtMs === this.#lastOfferAtMs) return;
     this.#lastOfferAtMs = role.offerAtMs;
     if (clock.nowMs() >= this.#ignoresOffersUntilMs) void this.#offer(role.offeredTo);
   }

@@ -10,6 +10,7 @@ import type { Clock, Timer } from "../../ports/clock.ts";
 
 interface Waiting {
   readonly to: NodeId | null;
+  readonly openedMs: number;
   readonly timer: Timer;
   /** True once the core has started the transfer. A change of role before that is not caused by the transfer. */
   started: boolean;
@@ -31,13 +32,14 @@ export class PendingTransfers {
 
   open(to: NodeId | null, timeoutMs: number): { requestId: number; done: Promise<void> } {
     const requestId = this.#nextRequestId();
+    const openedMs = this.#clock.nowMs();
     const done = new Promise<void>((resolve, reject) => {
-      const timer = this.#clock.at(this.#clock.nowMs() + timeoutMs, () => {
+      const timer = this.#clock.at(openedMs + timeoutMs, () => {
         // The loss of leadership is announced only when the new term is durable, which may take longer on a slow disk.
         if (!this.#isLeader()) this.leadershipLost();
         this.#take(requestId)?.reject(notTakenOver(to, timeoutMs));
       });
-      this.#waiting.set(requestId, { to, timer, started: false, resolve, reject });
+      this.#waiting.set(requestId, { to, openedMs, timer, started: false, resolve, reject });
     });
     return { requestId, done };
   }
@@ -57,6 +59,12 @@ export class PendingTransfers {
 
   leadershipLost(): void {
     for (const [requestId, { started }] of [...this.#waiting]) if (started) this.#take(requestId)?.resolve();
+  }
+
+  /** Fails the transfers that the core has started. Call this while the node leads and the core has no transfer. */
+  abandoned(): void {
+    for (const [requestId, { to, openedMs, started }] of this.#waiting)
+      if (started) this.#take(requestId)?.reject(notTakenOver(to, Math.round(this.#clock.nowMs() - openedMs)));
   }
 
   /** Settles all transfers when the node stops. Started transfers succeed, because the node is no longer the leader. */
