@@ -11,6 +11,8 @@ import { DEPTH_MAX } from "../../store/machine/json.ts";
 export interface Part {
   /** The names that lead to the part. All items of a list share one path. */
   readonly path: string;
+  /** The path with the position of each item, which no other part has. */
+  readonly place: string;
   readonly name: string;
   readonly depth: number;
   readonly value: unknown;
@@ -39,8 +41,9 @@ export const fieldsByName = (value: unknown): Readonly<Record<string, unknown>> 
 const itemsOf = (value: unknown): readonly unknown[] | null =>
   Array.isArray(value) ? value : value instanceof Map || value instanceof Set ? [...value.values()] : null;
 
-const partIn = (parent: Part | null, name: string, value: unknown): Part => ({
+const partIn = (parent: Part | null, name: string, value: unknown, at?: number): Part => ({
   path: `${parent?.path ?? ""}\0${name}`,
+  place: `${parent?.place ?? ""}\0${name}${at ?? ""}`,
   name,
   depth: (parent?.depth ?? 0) + 1,
   value,
@@ -55,7 +58,7 @@ export function partsOfField(name: string, value: unknown): Part[] {
     if (!isContainer(holder) || entered.has(holder) || depth > DEPTH_MAX) continue;
     entered.add(holder);
     const items = itemsOf(holder);
-    if (items !== null) for (const item of items) parts.push(partIn(parent, ITEM, item));
+    if (items !== null) for (const [at, item] of items.entries()) parts.push(partIn(parent, ITEM, item, at));
     else for (const [inner, field] of Object.entries(holder)) parts.push(partIn(parent, inner, field));
   }
   return parts;
@@ -107,7 +110,7 @@ export class FieldComparison {
 
   #compareItems(list: Part, items: readonly unknown[], shown: readonly unknown[] | null): void {
     for (const [at, item] of items.entries()) {
-      const stored = partIn(list, ITEM, item);
+      const stored = partIn(list, ITEM, item, at);
       if (shown === null) this.#compare(stored, ABSENT);
       else if (shown.length < items.length) this.#differences.push({ type: "item", stored });
       else this.#compare(stored, shown[at]);

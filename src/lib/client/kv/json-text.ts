@@ -14,11 +14,14 @@ const LONG_NUMBER_CHARACTERS = 16;
 
 const isNumber = (token: string): boolean => /^[-\d]/.test(token);
 
-/**
- * True if `JSON.stringify` would write some number of `text` in another way. A string that looks like one counts too.
- */
+/** A text without a match has no respelled number. A match may also be in a string, such as "12:30:00.120". */
+const UNUSUAL_NUMBER = /(?:^|[:,[])\s*(?:-0(?![.\d])|-?(?:[\d.]{16}|[\d.]+[eE]|\d+\.\d*0(?!\d)|0\.0{6}))/;
+
+const isRespelled = (token: string): boolean => isNumber(token) && JSON.stringify(Number(token)) !== token;
+
+/** True if `JSON.stringify` would write some number of `text` in another way. */
 export const mayRespellNumber = (text: string): boolean =>
-  /(?:^|[:,[])\s*(?:-0(?![.\d])|-?(?:[\d.]{16}|[\d.]+[eE]|\d+\.\d*0(?!\d)|0\.0{6}))/.test(text);
+  UNUSUAL_NUMBER.test(text) && (text.match(TOKEN) ?? []).some(isRespelled);
 
 /** Splits the text of an object, such as `{"a": [1.0]}`, into the texts of its fields. */
 export function fieldTextsIn(text: string): Map<string, string> {

@@ -199,7 +199,7 @@ export class StoredFields {
  * hidden data does not belong. A list is the same if its items are.
  */
 const isSamePart = (before: Part, after: Part | undefined): boolean =>
-  before.path === after?.path &&
+  before.place === after?.place &&
   (before.value === after.value || (Array.isArray(before.value) && Array.isArray(after.value)));
 
 /**
@@ -213,5 +213,5 @@ function contentsOf(output: unknown): unknown[] {
   };
   return partsOfField(WHOLE, output)
     .filter(({ value }) => value !== undefined)
-    .map(({ path, value }) => [path, contentOf(value)]);
+    .map(({ place, value }) => [place, contentOf(value)]);
 }

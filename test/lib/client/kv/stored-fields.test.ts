@@ -159,7 +159,23 @@ describe("top-level fields", () => {
     ],
     ["a trimmed one stays untrimmed", withFlag(z.string().trim()), { on: true, x: " a" }, off, { on: false, x: " a" }],
     ["a default is written", withFlag(z.number().default(5)), { on: true }, off, { on: false, x: 5 }],
+    ...["2027-01-09T12:30:00.120Z", 1 / 3].map(
+      (at): Row => [
+        `a random default is written beside ${at} in one that is left alone`,
+        withFlag(z.looseObject({ id: z.number().default(() => ++draws) })),
+        { on: true, x: { at } },
+        off,
+        { on: false, x: { at, id: expect.any(Number) } },
+      ],
+    ),
     ["a renamed one goes, and an unknown one stays", schemaOf(renamed), { old: 1, _: "a" }, raised, { n: 2, _: "a" }],
+    [
+      "a renamed one goes if it would only regroup the items of the result",
+      schemaOf(({ old, rows }) => ({ rows: old ?? rows })),
+      { old: [[1, 2], [3]] },
+      () => ({ rows: [[1], [2, 3]] }),
+      { rows: [[1], [2, 3]] },
+    ],
     ["one that the new shape of the value forbids goes", shapes, { old: 1 }, raised, { n: 2 }],
     [
       "the entries of a Map count as fields",
@@ -220,6 +236,20 @@ describe("a change is written if the schema hides nothing in the field", () => {
       ["a", "a"],
       appending("b"),
       ["a", "b"],
+    ),
+    row(
+      "an item that moves to the next list",
+      z.array(z.array(z.string().trim())),
+      [[" a", "b"], ["c"]],
+      () => [["a"], ["b", "c"]],
+      [["a"], ["b", "c"]],
+    ),
+    row(
+      "an item that moves in place to the list of the next object",
+      z.array(z.looseObject({ cards: z.array(z.string().trim()) })),
+      [{ cards: [" a"] }, { cards: [] }],
+      (all) => all[1].cards.push(all[0].cards.pop()) && all,
+      [{ cards: [] }, { cards: ["a"] }],
     ),
     row("a sorted list", sorted, [{ n: 2 }, { n: 1 }], (all) => all.slice(1), [{ n: 2 }]),
     row(
