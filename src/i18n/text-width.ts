@@ -13,13 +13,23 @@ export const textWidth = (text: string): number => (PRINTABLE_ASCII.test(text) ?
 /** Created on first use, because it loads Unicode data. */
 let graphemes: Intl.Segmenter | undefined;
 
-/** Returns the longest prefix of `text` that fits in `columnsMax` columns. It never splits a grapheme cluster. */
+/** No visible text needs this many code units for a column. The longest emoji has 15, and takes two columns. */
+const UNITS_PER_COLUMN_MAX = 16;
+
+/**
+ * Returns the longest prefix of `text` that fits in `columnsMax` columns. It never splits a grapheme cluster.
+ *
+ * Line breaks and tabs take no column, and the time to segment a text grows with the square of its length. So the
+ * prefix also ends at a length that no visible text reaches.
+ */
 export function clipText(text: string, columnsMax: number): string {
   graphemes ??= new Intl.Segmenter();
+  const lengthMax = UNITS_PER_COLUMN_MAX * Math.max(1, columnsMax);
   let width = 0;
-  for (const { segment, index } of graphemes.segment(text)) {
+  // One more code point shows whether the last cluster goes on.
+  for (const { segment, index } of graphemes.segment(text.slice(0, lengthMax + 2))) {
     width += textWidth(segment);
-    if (width > columnsMax) return text.slice(0, index);
+    if (width > columnsMax || index + segment.length > lengthMax) return text.slice(0, index);
   }
   return text;
 }

@@ -155,3 +155,9 @@ test("a time is formatted as local time, in summer and in winter", () => {
     expect(formatTime(wallMs)).toBe(`2026-0${month + 1}-02 03:04:05.006`);
   }
 });
+
+test("a long text of characters without width is clipped too, and not within a cluster", () => {
+  for (const character of ["\t", "\r\n", "\u200b"])
+    expect(clipText(character.repeat(5000), 10)).toBe(character.repeat(160 / character.length));
+  expect(clipText(`a${"\r\n".repeat(5000)}`, 10)).toBe(`a${"\r\n".repeat(79)}`);
+});
