@@ -12,6 +12,12 @@ export const statusTranslator = createTranslator({ en: STATUS_EN, zh: STATUS_ZH 
 export const handlerText = (kind: unknown, name: string | number, language: Language): string =>
   statusTranslator(language)(kind === "query" ? "handler.query" : "handler.command", { name: JSON.stringify(name) });
 
+/** `graft cluster` has no `--lease`. Its lease is 60% of the shortest timeout, so twice the advised lease is enough. */
+function clusterFlagsOf({ advisedLeaseMs, advisedTimeoutMinMs, advisedTimeoutMaxMs }: Alarm["values"]): string {
+  const minMs = Math.max(Number(advisedTimeoutMinMs), 2 * Number(advisedLeaseMs));
+  return `--election-timeout ${minMs}-${Math.max(Number(advisedTimeoutMaxMs), 2 * minMs)}`;
+}
+
 export function alarmText({ type, node, values, message }: Alarm, language: Language): string {
   const translate = statusTranslator(language);
   if (type === "diskFull") return translate("alarm.diskFull", { node: node ?? "" });
@@ -54,6 +60,7 @@ export function alarmText({ type, node, values, message }: Alarm, language: Lang
       lease: formatSpan(Number(values.leaseMs), language),
       time: formatSpan(Number(values.roundTripMs), language),
       flags: `--lease ${values.advisedLeaseMs} --election-timeout ${values.advisedTimeoutMinMs}-${values.advisedTimeoutMaxMs}`,
+      clusterFlags: clusterFlagsOf(values),
     });
   // A node of a later version may raise other alarms.
   return message;

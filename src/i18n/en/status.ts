@@ -155,7 +155,7 @@ export const STATUS_EN = {
   "alarm.diskHung":
     "the disk of {node} hangs: a sync has not ended within {time}. First start any voters that are down. Then repair its volume, or replace the node.",
   "alarm.leaseTooShort":
-    "the leader's lease of {lease} keeps lapsing, because a majority takes {time} to answer {node}. Check the connection of {node} to NATS and its CPU, and try another leader with graft members lead. If that one is as slow, restart the nodes one at a time with: {flags}",
+    "the leader's lease of {lease} keeps lapsing, because a majority takes {time} to answer {node}. Check the connection of {node} to NATS and its CPU, and try another leader with graft members lead. If that one is as slow, restart the nodes one at a time with: {flags}. For graft cluster, use instead: {clusterFlags}",
   "alarm.readsQueued":
     "reads wait {time} for their turn on {node}, because its connection or its CPU cannot keep up. graft clients shows the clients' load.",
   "alarm.commandsQueued":

@@ -145,7 +145,7 @@ export const STATUS_ZH = {
   "alarm.diskHung":
     "{node} 的磁盘卡死：一次同步过了 {time} 仍未结束。请先启动已停止的投票成员，再修复它的存储卷或替换该节点。",
   "alarm.leaseTooShort":
-    "多数节点要 {time} 才能应答 {node}，导致领导者 {lease} 的租约反复失效。请检查 {node} 与 NATS 的连接和它的 CPU，并用 graft members lead 换一个领导者试试。如果新领导者同样慢，再用以下参数逐个重启节点：{flags}",
+    "多数节点要 {time} 才能应答 {node}，导致领导者 {lease} 的租约反复失效。请检查 {node} 与 NATS 的连接和它的 CPU，并用 graft members lead 换一个领导者试试。如果新领导者同样慢，再用以下参数逐个重启节点：{flags}。graft cluster 请改用：{clusterFlags}",
   "alarm.readsQueued": "{node} 的链路或 CPU 跟不上，读取要排队 {time}。可用 graft clients 查看各客户端的负载。",
   "alarm.commandsQueued":
     "客户端的写入超过了集群的提交能力，命令在 {node} 上要排队 {time}。可用 graft clients 查看各客户端的负载。如果负载与平时相同，请检查磁盘、连接或状态机是否变慢，以及 CPU 是否不足。",

@@ -228,7 +228,7 @@ test.each([
   [
     "leaseTooShort",
     { roundTripMs: 200, leaseMs: 300, advisedLeaseMs: 500, advisedTimeoutMinMs: 750, advisedTimeoutMaxMs: 1500 },
-    "--lease 500 --election-timeout 750-1500",
+    "--lease 500 --election-timeout 750-1500. For graft cluster, use instead: --election-timeout 1000-2000",
   ],
 ])("status explains the alarm %s in a sentence, and exits with 3", async (type, values, text) => {
   const slow = statusOf("n1", {}, { alarms: [{ type, node: "n1", message: "", values }] });
