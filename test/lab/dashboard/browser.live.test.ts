@@ -363,6 +363,19 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       expect((await page.locator("#lines li", { hasText: "put largest" }).innerText()).length).toBeLessThan(200);
     });
 
+    test("a pasted value keeps its CR LF when its deletion is undone, and a value that is typed next has LF", async () => {
+      await tab("Store");
+      await paste("Key", "undone");
+      await paste("Value", "one\r\ntwo");
+      const press = async (...keys: string[]) => {
+        for (const key of keys) await page.keyboard.press(key);
+      };
+      await press("ControlOrMeta+A", "Delete", "ControlOrMeta+Z", "Enter");
+      await expect.poll(() => value("undone")).toBe("one\r\ntwo");
+      await press("ControlOrMeta+A", "a", "Shift+Enter", "b", "Enter");
+      await expect.poll(() => value("undone")).toBe("a\nb");
+    });
+
     test("a field refuses pasted text that it cannot pass on whole, says why, and sends nothing", async () => {
       const posted: string[] = [];
       page.on("request", (request) => request.method() === "POST" && posted.push(request.url()));

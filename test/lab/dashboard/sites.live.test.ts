@@ -66,16 +66,16 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")("a lost site 
   });
   afterAll(() => browser?.close());
 
-  async function open(sizes: Record<string, number>, viewport = PROJECTOR, locale = "en-US") {
+  async function open(sizes: Record<string, number>, viewport = PROJECTOR, locale = "en-US", more: object[] = []) {
     const nodeSites = nodeSitesOf({ sites: sizes, rttMs: RTT_MS });
     const sites = Object.fromEntries(nodeSites);
-    const url = await serveMessages(lossOfEu(nodeSites), { sites, rttMs: RTT_MS, takesCommands: true });
+    const url = await serveMessages([...lossOfEu(nodeSites), ...more], { sites, rttMs: RTT_MS, takesCommands: true });
     page = await browser.newPage({ viewport, locale, reducedMotion: "reduce" });
     onTestFinished(() => page.close());
     const commands: string[] = [];
     page.on("request", (request) => request.url().includes("/command") && commands.push(request.postData()));
     await page.goto(url);
-    await page.locator(".site.lost").waitFor();
+    await page.locator(".site.lost").first().waitFor();
     return { sites, commands };
   }
 
@@ -109,6 +109,32 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")("a lost site 
     expect(await seen()).toHaveLength(2);
     await page.getByRole("button", { name: "Earlier election" }).click();
     await texts("#why-headline li").toEqual([]);
+  });
+
+  test("the card names a site whose crash was in force, but not one whose restart was not recorded", async () => {
+    const down = ["n3", "n4", "n5"].map((node) => ({ atMs: 50_000, node, status: "down" }));
+    const ended = { ...faultMark(2, { type: "crash", nodes: ["n3", "n4"] }, 50_000), untilMs: 55_000 };
+    await open(FIVE, PROJECTOR, "en-US", [trace(down), ended, faultMark(3, { type: "crash", nodes: ["n5"] }, 50_000)]);
+    await texts("#why-headline .lost").toEqual(["Site eu was cut off", "Site ap-southeast-1 was down"]);
+  });
+
+  test("during a story, the card of a band stays while its buttons lead to the latest election", async () => {
+    const story = { type: "story", name: "election", step: 0, scene: null, isBusy: true, failure: null };
+    await open(FIVE, { width: 1280, height: 800 }, "en-US", [story]);
+    await page.locator("#story").waitFor();
+    await page.locator('#timeline [data-term="1"]').first().press("Enter");
+    await page.getByRole("button", { name: "Later election" }).click();
+    await texts("#why-title").toEqual(["Why n4 won term 4"]);
+    expect(await page.locator("#why").isVisible()).toBe(true);
+  });
+
+  test("the badge of a replay stands above the titles of the sites", async () => {
+    await open(FIVE);
+    await page.getByRole("button", { name: "Pause", exact: true }).click();
+    await page.locator("#replay-badge").waitFor();
+    const badge = await page.locator("#replay-badge").boundingBox();
+    for (const title of await page.locator(".site").all())
+      expect((await title.boundingBox()).y).toBeGreaterThan(badge.y + badge.height - 2);
   });
 
   test("a site's title and its area open its menu, and the split of the network cuts off the leader's site", async () => {

@@ -59,16 +59,19 @@ export function valueField(toast: Toast): Field<HTMLTextAreaElement> {
   onInsert(element, (text, event) => {
     const { value, selectionStart, selectionEnd } = element;
     const kept = event.type === "drop" ? value : value.slice(0, selectionStart) + value.slice(selectionEnd);
-    const [first = "\n", ...others] = new Set(`${exact(kept)} ${text}`.match(/\r\n|\r|\n/g));
+    const [first = lineBreak, ...others] = new Set(`${exact(kept)} ${text}`.match(/\r\n|\r|\n/g));
     if (others.length === 0) lineBreak = first;
     else {
       event.preventDefault();
       toast(t("field.mixedLineBreaks"), false);
     }
   });
-  element.addEventListener("input", () => {
-    element.rows = element.value.split("\n", ROWS_MAX).length;
-    if (element.rows === 1) lineBreak = "\n";
+  element.addEventListener("input", (event) => {
+    const rows = element.value.split("\n", ROWS_MAX).length;
+    // The kind outlives the text, because an undo brings the text back. It ends when a first line break is typed.
+    const isTyped = !(event instanceof InputEvent && /^(history|insertFrom)/.test(event.inputType));
+    if (isTyped && element.rows === 1 && rows > 1) lineBreak = "\n";
+    element.rows = rows;
   });
   // Enter writes, as in the other fields, and Shift+Enter begins a new line.
   element.addEventListener("keydown", (event) => {

@@ -91,7 +91,7 @@ export function lostSitesOf(situation: Situation, sites: readonly ShownSite[]): 
 
 /**
  * Returns the command of "Split the network". It puts the leader into a minority, which is the instructive case. With
- * several sites it cuts one off: the leader's, or another if that would leave two halves without a majority.
+ * several sites it cuts one off instead, however large: the leader's, or another if that has half of the voters.
  */
 export function splitCommand(nodes: readonly NodeAt[], allSites: readonly ShownSite[]): string {
   const leader = shownLeaderOf(nodes)?.id ?? "";

@@ -39,10 +39,17 @@ function outageOf(leadership: Leadership, { leaderships, gaps }: Model): string 
   return t(isWhole ? "why.outage" : "why.outageAtLeast", { time: formatOutage(leadership, language) });
 }
 
-/** Names the sites that were lost when the leader won. */
+const STOPPING_FAULTS: readonly string[] = ["crash", "stop", "wipe"];
+
+/**
+ * Names the sites that faults had taken away when the leader won. The record of a restart may be missing, if no page
+ * was open or it was long ago. So a node counts as down only while the fault that stopped it is in force.
+ */
 function lostSitesText({ fromMs }: Leadership, model: Model): string[] {
-  const situation = model.situationAt(fromMs);
-  const lost = lostSitesOf(situation, shownSitesOf(model.about, situation.nodes));
+  const { nodes: recorded, faults } = model.situationAt(fromMs);
+  const stopped = faults.flatMap(({ kind, nodes }) => (STOPPING_FAULTS.includes(kind) ? nodes : []));
+  const nodes = recorded.map((node) => ({ ...node, isDown: stopped.includes(node.id) }));
+  const lost = lostSitesOf({ nodes, faults }, shownSitesOf(model.about, nodes));
   return [...lost].map(([site, loss]) => t(`why.site.${loss}`, { site }));
 }
 
@@ -101,7 +108,9 @@ export function whyView({ model, player, choice }: Context): View {
   };
   const move = (offset: number) => (): void => {
     const next = chosen(offset);
-    if (next !== undefined) choice.term = next === model.leaderships.at(-1) ? null : next.term;
+    // Without a choice the card follows the latest election, but during a story it is hidden.
+    const followsLatest = next === model.leaderships.at(-1) && !model.story?.name;
+    if (next !== undefined) choice.term = followsLatest ? null : next.term;
   };
   function startReplay(): void {
     const leadership = chosen();
