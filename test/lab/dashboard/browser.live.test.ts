@@ -348,7 +348,8 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       const pairs = [
         [`${"k".repeat(KEY_BYTES_MAX - 1)}1`, "one\ntwo\n"],
         [`${"k".repeat(KEY_BYTES_MAX - 1)}2`, "one\r\ntwo\r\n"],
-        ["largest", '"名" '.repeat(VALUE_BYTES_MAX / 6) + "x".repeat(VALUE_BYTES_MAX % 6)],
+        // The euro sign has three bytes. Chromium takes minutes to lay out this much Chinese if it has no font for it.
+        ["largest", '"€" '.repeat(VALUE_BYTES_MAX / 6) + "x".repeat(VALUE_BYTES_MAX % 6)],
       ];
       for (const [key, text] of pairs) {
         await paste("Key", key);
