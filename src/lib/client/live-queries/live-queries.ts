@@ -71,7 +71,8 @@ export class LiveQueries {
     monitor.counts.watches += 1;
     try {
       for (;;) {
-        while (version === this.#notice.version) await store.persist(() => this.#nextNotice(signal), signal, mayPass);
+        while (version === this.#notice.version)
+          await store.persist(() => this.#noticeAfter(version, signal), signal, mayPass);
         const rounds = knownDigest === undefined ? this.#firstRounds : this.#laterRounds;
         const answer: Answer = await store.persist(() => rounds.ask({ query, knownDigest }, signal), signal);
         signal.throwIfAborted();
@@ -87,8 +88,10 @@ export class LiveQueries {
     }
   }
 
-  /** Resolves when the held read has ended. The version may be the same as before. */
-  #nextNotice(signal: AbortSignal): Promise<void> {
+  /** Resolves when the held read has ended, or at once if `version` is outdated. The version may still be the same. */
+  #noticeAfter(version: string, signal: AbortSignal): Promise<void> {
+    // During the pause before a retry, another live query may have got the notice.
+    if (version !== this.#notice.version) return Promise.resolve();
     if (this.#observation !== null) return this.#observation.join(signal);
     const observation = new SharedRequest<void>();
     this.#observation = observation;

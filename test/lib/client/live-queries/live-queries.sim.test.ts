@@ -378,4 +378,27 @@ describe("the limit watchers", () => {
       expect([old, fresh.end?.code]).toEqual([{ results: [2], end: null }, "LIMIT_EXCEEDED"]);
     }),
   );
+
+  test(
+    "a live query that waits for a place gets a change that another one has learned of during its pause",
+    withHalls(async (sim) => {
+      const { client, commands, watch } = sim.hall();
+      await client.limits.set({ watchers: 1 });
+      const results = watch.count();
+      await results.next();
+      const second = results.next();
+      await sim.sleep(100);
+      await commands.book("a");
+      await second;
+      follow(sim.client(), "key");
+      await sim.sleep(500);
+      const paused = consume(results);
+      await sim.sleep(10);
+      await client.limits.set({ watchers: 2 });
+      await commands.book("a");
+      consume(watch.count());
+      await sim.sleep(200);
+      expect(paused).toEqual({ results: [2], end: null });
+    }),
+  );
 });
