@@ -2,12 +2,14 @@
  * Stores which typed commands the members have, as this node last heard it (`typed-machine/member-commands.ts`).
  * Without the file, nodes that all start anew would not know what a member that is down lacks.
  *
- *     member-commands.json: { commonCommands, extraCommands }
+ *     member-commands.json: { checksum, record: { commonCommands, extraCommands } }
  *
- * Both fields are those of a heartbeat (proto/raft.proto). A damaged file counts as absent: the other nodes have the
- * same record, and the next heartbeat replaces it. No message waits for a write of the file.
+ * The record's fields are those of a heartbeat (proto/raft.proto), and the checksum is the CRC-32 of its JSON. A damaged
+ * file counts as absent: the other nodes have the same record, and the next heartbeat replaces it. No message waits for
+ * a write of the file.
  */
 import { join } from "node:path";
+import { crc32 } from "node:zlib";
 import type { CommandsFile, CommandsRecord } from "../raft/ports/typed-machine.ts";
 import { objectIn } from "../wire/json.ts";
 import { isText, shaped } from "../wire/json-checks.ts";
@@ -25,6 +27,8 @@ const isCommandsRecord = shaped<CommandsRecord>({ commonCommands: isCommands, ex
 
 const isSameRecord = (one: CommandsRecord, other: CommandsRecord | null): boolean =>
   one.commonCommands === other?.commonCommands && one.extraCommands === other.extraCommands;
+
+const checksumOf = (record: CommandsRecord): number => crc32(JSON.stringify(record));
 
 export class StoredCommands implements CommandsFile {
   readonly #fileSystem: FileSystem;
@@ -45,8 +49,9 @@ export class StoredCommands implements CommandsFile {
 
   /** Call this at the start if the file exists. */
   async read(): Promise<void> {
-    const found = objectIn(await readSmallFile(this.#fileSystem, join(this.#folder, COMMANDS_FILE)));
-    this.#stored = isCommandsRecord(found) ? found : null;
+    const bytes = await readSmallFile(this.#fileSystem, join(this.#folder, COMMANDS_FILE));
+    const { checksum, record } = objectIn(bytes) ?? {};
+    this.#stored = isCommandsRecord(record) && checksum === checksumOf(record) ? record : null;
   }
 
   async save(record: CommandsRecord): Promise<void> {
@@ -62,8 +67,9 @@ export class StoredCommands implements CommandsFile {
   }
 
   async #write(record: CommandsRecord): Promise<void> {
+    const text = `${JSON.stringify({ checksum: checksumOf(record), record })}\n`;
     try {
-      await replaceSmallFile(this.#fileSystem, this.#folder, COMMANDS_FILE, `${JSON.stringify(record)}\n`);
+      await replaceSmallFile(this.#fileSystem, this.#folder, COMMANDS_FILE, text);
       this.#stored = record;
     } catch (error) {
       if (!isFull(error)) throw storageFailed(error);

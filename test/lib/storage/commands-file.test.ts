@@ -6,7 +6,7 @@ import { COMMANDS_FILE } from "../../../src/lib/storage/commands-file.ts";
 import { replaceSmallFile } from "../../../src/lib/storage/small-file.ts";
 import { FOLDER, open } from "./support.ts";
 
-const RECORD = { commonCommands: "fp5aww", extraCommands: "n1:1OP3aV n2:1OP3aV" };
+const RECORD = { commonCommands: "fp5aww", extraCommands: "n1,n2:1OP3aV" };
 const FIXTURE = readFileSync(new URL("../../released/fixtures/member-commands.txt", import.meta.url), "utf8");
 
 async function opened() {
@@ -59,9 +59,15 @@ test("any other failure of the disk is reported as STORAGE_FAILED", async () => 
 test.each([
   ["as its first version wrote it", FIXTURE, RECORD],
   ["that is cut short", FIXTURE.slice(0, 20), null],
-  ["that is too long for a heartbeat", JSON.stringify({ ...RECORD, extraCommands: "x".repeat(2049) }), null],
+  ["in which a flipped bit has left valid JSON", FIXTURE.replace("fp5aww", "fp4aww"), null],
 ])("a folder opens with a file %s", async (_, text, expected) => {
   const { fileSystem, storedAfterRestart } = await opened();
   await replaceSmallFile(fileSystem, FOLDER, COMMANDS_FILE, text);
   expect(await storedAfterRestart()).toEqual(expected);
+});
+
+test("a stored record that is too long for a heartbeat is ignored", async () => {
+  const { file, storedAfterRestart } = await opened();
+  await file.save({ ...RECORD, extraCommands: "x".repeat(2049) });
+  expect(await storedAfterRestart()).toBeNull();
 });
