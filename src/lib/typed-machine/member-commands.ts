@@ -80,21 +80,29 @@ export class MemberCommands {
 }
 
 /**
- * Returns a text such as `n1:AbCdEf,GhIjKl n2:AbCdEf`. A member whose extras do not fit into a heartbeat is left out,
- * which can only make a later leader refuse them.
+ * Returns a text such as `n1,n3:AbCdEf,GhIjKl n2:AbCdEf`. Members with the same extras share an entry, so the text grows
+ * with the number of versions. An entry that does not fit into a heartbeat is left out, which can only make a later
+ * leader refuse its commands.
  */
 function extrasOf(announcements: ReadonlyMap<NodeId, string>, common: string): string {
-  let text = "";
+  const idsByExtras = new Map<string, NodeId[]>();
   for (const [id, announcement] of [...announcements].sort(([one], [other]) => (one < other ? -1 : 1))) {
-    const extras = announcement === common ? [] : hashesIn(announcement).filter((hash) => !common.includes(hash));
-    const longer = `${text} ${id}:${extras.join(",")}`.trimStart();
-    if (extras.length > 0 && Buffer.byteLength(longer) <= COMMANDS_BYTES_MAX) text = longer;
+    const hashes = announcement === common ? [] : hashesIn(announcement).filter((hash) => !common.includes(hash));
+    const extras = hashes.join(",");
+    if (extras !== "") idsByExtras.set(extras, [...(idsByExtras.get(extras) ?? []), id]);
+  }
+  let text = "";
+  for (const [extras, ids] of idsByExtras) {
+    const longer = `${text} ${ids.join(",")}:${extras}`.trimStart();
+    if (Buffer.byteLength(longer) <= COMMANDS_BYTES_MAX) text = longer;
   }
   return text;
 }
 
 function announcementIn({ commonCommands, extraCommands }: CommandsRecord, id: NodeId): string {
-  const entry = extraCommands.split(" ").find((one) => one.startsWith(`${id}:`));
-  if (entry === undefined) return commonCommands;
-  return [...hashesIn(commonCommands), ...hashesIn(entry.slice(id.length + 1))].sort().join(",");
+  for (const entry of extraCommands.split(" ")) {
+    const [ids = "", extras = ""] = entry.split(":");
+    if (ids.split(",").includes(id)) return [...hashesIn(commonCommands), ...hashesIn(extras)].sort().join(",");
+  }
+  return commonCommands;
 }

@@ -289,9 +289,17 @@ describe("at a change of leader", () => {
     expect(call(rig, "take")).toMatchObject(OK);
   });
 
+  const many = (prefix: string): string[] => Array.from({ length: 250 }, (_, at) => `${prefix}${at}`);
+
+  test("a member that is down keeps its commands, even if it and another have hundreds that the leader lacked", async () => {
+    const large = ["take", ...many("command")];
+    const rig = elected(await followerOf(await leaderWith(large, large)));
+    silenceOfN3(rig, 2 * downAfterMs(rig.state));
+    expect(call(rig, "command7")).toMatchObject(notEnabled("command7", "n1, n2"));
+  });
+
   test("the extra commands of members that do not fit into a heartbeat are left out", async () => {
-    const many = Array.from({ length: 250 }, (_, at) => `command${at}`);
-    const { extraCommands } = (await leaderWith(many, many)).sentOf("heartbeat").at(-1)?.body ?? {};
+    const { extraCommands } = (await leaderWith(many("one"), many("other"))).sentOf("heartbeat").at(-1)?.body ?? {};
     expect(extraCommands?.split(" ").map((entry) => entry.split(":")[0])).toEqual(["n1", "n2"]);
   });
 
