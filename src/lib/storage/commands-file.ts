@@ -4,9 +4,9 @@
  *
  *     member-commands.json: { checksum, record: { commonCommands, extraCommands } }
  *
- * The record's fields are those of a heartbeat (proto/raft.proto), and the checksum is the CRC-32 of its JSON. A damaged
- * file counts as absent: the other nodes have the same record, and the next heartbeat replaces it. No message waits for
- * a write of the file.
+ * The record's fields are those of a heartbeat (proto/raft.proto), and the checksum is the CRC-32 of its JSON.
+ * A damaged file counts as absent: the other nodes have the same record, and the next heartbeat replaces it. No message
+ * waits for a write of the file.
  */
 import { join } from "node:path";
 import { crc32 } from "node:zlib";

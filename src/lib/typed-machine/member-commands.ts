@@ -80,9 +80,9 @@ export class MemberCommands {
 }
 
 /**
- * Returns a text such as `n1,n3:AbCdEf,GhIjKl n2:AbCdEf`. Members with the same extras share an entry, so the text grows
- * with the number of versions. An entry that does not fit into a heartbeat is left out, which can only make a later
- * leader refuse its commands.
+ * Returns a text such as `n1,n3:AbCdEf,GhIjKl n2:AbCdEf`. Members with the same extras share an entry, so the text
+ * grows with the number of versions. An entry that does not fit into a heartbeat is left out, which can only make a
+ * later leader refuse its commands.
  */
 function extrasOf(announcements: ReadonlyMap<NodeId, string>, common: string): string {
   const idsByExtras = new Map<string, NodeId[]>();
