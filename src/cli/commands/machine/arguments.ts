@@ -101,6 +101,7 @@ function callSettingsOf(typed: TypedCommand): CallSettings {
   if (name === undefined || more.length > 0) throw typed.badArguments();
   if (!isHandlerName(name) || RESERVED_NAMES.includes(name))
     throw usageError(machineText("badName", { name: `"${shownArgument(name)}"`, max: NAME_CHARACTERS_MAX }));
+  const input = json === undefined ? undefined : parseInput(json);
   const consistency = required(typed.given, "consistency", parseOneOf(CONSISTENCIES));
   const isWatching = typed.given.has("watch");
   if (isWatching && consistency === "stale" && typed.given.typed.has("consistency"))
@@ -108,7 +109,7 @@ function callSettingsOf(typed: TypedCommand): CallSettings {
   return {
     type: typed.command === "query" ? "query" : "call",
     name,
-    input: json === undefined ? undefined : parseInput(json),
+    input,
     consistency,
     isWatching,
     target: machineTargetOf(typed),
