@@ -200,7 +200,7 @@ describe("`graft cluster`", () => {
     const records = () => [{ atMs: nowMs, node: "n1", view: view({ role: "leader" }) }];
     const trace = async () => ({ records: records(), entries: [], measurements, store: null });
     const node = () => ({ running: true, trace, stopTrace: () => {} });
-    observer.start({ nodeIds: ["n1"], node } as never, DEFAULT_TIMING);
+    observer.start({ nodeIds: ["n1"], node, places: { nodeSites: new Map() } } as never, DEFAULT_TIMING);
     observer.setWatched(true);
     /** Lets a timer fire after `afterMs`. The node then reports a heartbeat gap of `gapMs`, if that is not 0. */
     async function step(afterMs: number, gapMs = 0): Promise<void> {

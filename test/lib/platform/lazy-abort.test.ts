@@ -41,7 +41,8 @@ test("forwardTo passes an abort on to another LazyAbort, whether the abort comes
 
 test("the signal that a lock's callback receives is created lazily, but can be spread, proxied, inherited and assigned like a plain property", async () => {
   const lost = new LazyAbort();
-  const grant = await new WorkRunner(null, () => null).start({ name: "job", lost }, (given) => given, {}).result;
+  const claim = { name: "job", lost, untilWritesSent: () => null };
+  const grant = await new WorkRunner(null, () => null).start(claim, (given) => given, {}).result;
   expect(Reflect.ownKeys({ ...grant })).toEqual(["name", "fencingToken", "kv", "signal", "lost"]);
   for (const view of [{ ...grant }, new Proxy(grant, {}), Object.create(grant)]) expect(view.lost).toBe(lost.signal);
   const other = AbortSignal.abort();

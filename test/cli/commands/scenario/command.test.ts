@@ -10,7 +10,7 @@ const FILES: Readonly<Record<string, string>> = {
   "seeded.scenario": "cluster of 1, seed 9\nwait leader\n",
   "other/seeded.scenario": "cluster of 1\nwait leader\n",
   "bad.scenario": "cluster of 3\ncrsh leader\n",
-  "held.scenario": "cluster of 3\nwait leader\nhold RequestVote\n",
+  "held.scenario": "cluster of 3\nwait leader\ndrop held RequestVote\n",
   "formed.scenario": "cluster of 3, formed by themselves\nwait leader\n",
 };
 
@@ -228,7 +228,7 @@ describe("graft-cluster --scenario", () => {
   });
 
   test.each([
-    ["held.scenario", /^held\.scenario:3: only the simulator can do this .*: hold RequestVote\n$/],
+    ["held.scenario", /^held\.scenario:3: only the simulator can do this .*: drop held RequestVote\n$/],
     ["formed.scenario", /^formed\.scenario:1: only the simulator can do this .*formed by themselves\n$/],
   ])(
     "refuses %s, which only the simulator can play, with the line and the reason, and plays no scenario",

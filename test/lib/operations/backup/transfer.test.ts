@@ -137,7 +137,7 @@ test.each(["node", "client"])(
     const { data, node, link, channel, download } = fixture(20_000);
     Object.assign(side === "node" ? link : channel.link, { payloadBytesMax: 1024 });
     expect((await copy(download())).equals(data)).toBe(true);
-    expect(Math.max(...node.reads)).toBe(1022);
+    expect(Math.max(...node.reads)).toBe(1023);
   },
 );
 
