@@ -10,6 +10,7 @@
 // - `--duration TIME`: Sets the length of a chaos run (15s).
 // - `--model --only NAME [--depth D]`: Runs the model checker, and prints the shortest path to the bug.
 // - `--jobs N`: Runs N checks at a time (by default one for each core). Chaos runs always run alone.
+// - `--changed`: Selects the mutants whose code or catcher has changed since the latest release.
 // - `--resume`: Skips the checks that have caught their mutants in an earlier run of the same code.
 // - `--check`: Only checks that the mutants' edits still apply to the code.
 // - `--json`: Prints the results as one line of JSON.
@@ -20,11 +21,11 @@ import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 import { KINDS } from "./catalogue.mjs";
 
-const SWITCHES = ["mutants", "scenarios", "model", "check", "resume", "json", "help"];
+const SWITCHES = ["mutants", "scenarios", "model", "check", "changed", "resume", "json", "help"];
 const VALUES = ["only", "kind", "seed", "seeds", "faults", "jobs", "duration", "depth", "lang"];
 
 export const USAGE = `npm run test:mutants -- [WORDS] [--only NAME,NAME] [--kind ${KINDS.join(",")}] [--jobs N] [--json]
-  [--seed S] [--seeds N] [--faults PROFILE] [--duration TIME] [--check] [--resume]
+  [--seed S] [--seeds N] [--faults PROFILE] [--duration TIME] [--check] [--changed] [--resume]
 npm run test:mutants -- --model --only NAME [--depth D]
 docs/internals/verification.md (简体中文: docs/zh/internals/verification.md)`;
 

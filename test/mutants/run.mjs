@@ -5,9 +5,11 @@ import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { updateGeneratedCode } from "../../scripts/generated-code.mjs";
 import { withScratchFolder } from "../../scripts/project.mjs";
+import { LATEST_RELEASE, RELEASES } from "../../scripts/releases.mjs";
 import { MIXED, misfits, readCatalogue } from "./catalogue.mjs";
 import { Catchers } from "./catchers.mjs";
 import { caughtRuns } from "./caught-runs.mjs";
+import { changedMutants } from "./changed.mjs";
 import { parseOptions, requireOneOf, USAGE, UsageError } from "./options.mjs";
 import { killChildren, lastJsonLine, mapConcurrently, runNode } from "./processes.mjs";
 
@@ -133,7 +135,9 @@ async function main(args) {
     print(USAGE);
     return 0;
   }
-  const mutants = select(readCatalogue(), options);
+  const catalogue = readCatalogue();
+  const changed = options.changed ? changedMutants(catalogue, RELEASES[LATEST_RELEASE]).map(({ name }) => name) : null;
+  const mutants = select(catalogue, options).filter(({ name }) => changed?.includes(name) ?? true);
   const problems = misfits(mutants);
   if (problems.length > 0) {
     process.stderr.write(`${problems.join("\n\n")}\n`);
