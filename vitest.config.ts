@@ -1,18 +1,12 @@
 /**
- * Each test file belongs to one project, which its suffix and the lists below choose. `--mode soak` runs the tests at
- * their full size.
- *
- * | suffix             | projects      | run by                             |
- * | ------------------ | ------------- | ---------------------------------- |
- * | `.test.ts`         | `quick-unit`  | `npm test`                         |
- * | `.sim.test.ts`     | `simulation*` | the gate, or `npm test` if listed  |
- * | `.live.test.ts`    | `live*`       | the gate, or `npm test` if listed  |
- * | `.release.test.ts` | `release`     | `.ci/run release`                  |
+ * A test file is named `NAME[.KIND][.TIER].test.ts`, and the two suffixes choose its project. CONTRIBUTING.md explains
+ * them. `--mode soak` runs the tests at their full size.
  */
 import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { mutantPlugin } from "./test/mutants/plugin.ts";
+import { passedFiles } from "./test/support/passed-files.ts";
 import { POLL } from "./test/support/poll.ts";
 import { SkippedTests } from "./test/support/skipped-tests.ts";
 
@@ -21,49 +15,19 @@ import { SkippedTests } from "./test/support/skipped-tests.ts";
 process.env.GRAFT_NPM_CA_CERTS ??= process.env.NODE_EXTRA_CA_CERTS ?? "";
 delete process.env.NODE_EXTRA_CA_CERTS;
 
-const SIMULATION = "test/**/*.sim.test.ts";
-const LIVE = "test/**/*.live.test.ts";
-const RELEASE = "test/**/*.release.test.ts";
-
-/** `npm test` shows the effect of each public call and option, and runs whatever else is cheap. */
-const QUICK_SIMULATION = [
-  "lib/{client,store}/**/!(stories|many-schedules|last-place)",
-  "lib/node/server/namespaces",
-  "lab/dashboard/decisions",
-  "lab/{scenario,timing,simulator/environment}/*",
-  "lab/simulator/{faults/fault-sizes,faults/faults,scenario/scenarios,workloads/workloads}",
-].map((name) => `test/${name}.sim.test.ts`);
-
-const QUICK_OWN_PROCESS = [
-  "lab/simulator/application/{options,service-faults}",
-  "lib/operations/diagnostics/recorder/flight-recorder",
-].map((name) => `test/${name}.sim.test.ts`);
-
-const QUICK_LIVE = [
-  "cli/commands/machine/machine",
-  "docs/readme",
-  "e2e/{coordination-examples,failover,nats-server,prompt-commands}",
-  "lib/node/{raft-node,start-node,restore/round-trip}",
-  "lib/node/{bootstrap/formation-transport,transport/batches,transport/failure-detector,worker/*}",
-  "lib/node/server/{client-listener,namespace-subjects,queue-group}",
-  "lib/operations/{operator,backup/backup,backup/pipes,diagnostics/typed-machine}",
-  "lab/broker/{limits,transcripts,worker}",
-  "lab/cluster/{broker-handle,calls,fault-arguments,lab-worker,start-cluster}",
-  "lab/dashboard/{cluster,server}",
-  "lab/faults/{clients,effects}",
-  "lab/{chaos/run-chaos,scenario/live/backend,timing/live}",
-].map((name) => `test/${name}.live.test.ts`);
+/** The suffix of each tier. `npm test` runs the first, `.ci/run` the first two, and `.ci/run release` the last. */
+const TIERS = { quick: "", gate: ".gate", release: ".release" };
 
 /** These simulations cannot share a process. `simulate` can leave an async hook behind, and the others mock modules. */
 const OWN_PROCESS = [
-  "test/{docs,lab/simulator/application}/*.sim.test.ts",
-  "test/lab/simulator/model/check.sim.test.ts",
-  "test/lab/simulator/search/recorded-runs.sim.test.ts",
-  "test/lib/operations/diagnostics/recorder/flight-recorder.sim.test.ts",
+  "{docs,lab/simulator/application}/*",
+  "lab/simulator/model/check",
+  "lab/simulator/search/recorded-runs",
+  "lib/operations/diagnostics/recorder/flight-recorder",
 ];
 
-/** These live tests keep every core busy, or measure what a busy neighbour would change. */
-const ALONE = "test/long/{backup-cost,broker-load,live-scenarios,namespaces,why}.live.test.ts";
+/** `.ci/run release` sets this variable, so that it need not repeat the files that have passed. */
+const passed = process.env.GRAFT_PASSED === undefined ? [] : passedFiles(process.env.GRAFT_PASSED);
 
 /** The mutant runner sets this variable. Its runs share dist/, so they must not build. */
 const mutantEdits = process.env.GRAFT_MUTANT_EDITS;
@@ -91,36 +55,51 @@ const live = {
   globalSetup,
 };
 
-/** The projects of a group share one pool of workers. The groups run one after another, in this order. */
-const groupsOf = (mode: string): TestProjectInlineConfiguration["test"][][] => [
-  [
-    {
-      ...sharedProcess,
-      name: "quick-unit",
-      globalSetup: unlessMutant("test/support/generate-first.ts"),
-      include: ["test/**/*.test.ts"],
-      exclude: [SIMULATION, LIVE, RELEASE],
-      testTimeout: mode === "soak" ? 1_200_000 : 120_000,
-    },
-    { ...simulation, ...sharedProcess, name: "quick-simulation", include: QUICK_SIMULATION },
-    { ...simulation, name: "quick-simulation-own-process", include: QUICK_OWN_PROCESS },
-    {
-      ...simulation,
-      ...sharedProcess,
-      name: "simulation",
-      include: [SIMULATION],
-      exclude: [...QUICK_SIMULATION, ...OWN_PROCESS],
-    },
-    { ...simulation, name: "simulation-own-process", include: OWN_PROCESS, exclude: QUICK_OWN_PROCESS },
-  ],
-  // These tests wait about as long as they compute, and their timeouts are long enough for a busy host.
-  [{ ...live, name: "quick-live", include: QUICK_LIVE, maxWorkers: 2 * availableParallelism() }],
-  [{ ...live, name: "live", include: [LIVE], exclude: [...QUICK_LIVE, ALONE] }],
-  // The scenarios of the gate mostly wait, so many of them can run at a time.
-  [{ ...live, name: "live-alone", include: [ALONE], maxWorkers: 1, maxConcurrency: 7 }],
-  // Each scenario has up to seven threads, and a starved one cannot keep the default timing.
-  [{ ...live, name: "release", include: [RELEASE], maxWorkers: 1, maxConcurrency: 3 }],
-];
+type Project = TestProjectInlineConfiguration["test"];
+
+/** Returns the projects of a tier. Those of a group share one pool of workers, and the groups run in this order. */
+function groupsOf(tier: string, suffix: string, mode: string): Project[][] {
+  const files = (names: string): string => `test/${names}${suffix}.test.ts`;
+  const ownProcess = OWN_PROCESS.map((name) => files(`${name}.sim`));
+  return [
+    [
+      {
+        ...sharedProcess,
+        name: `${tier}-unit`,
+        globalSetup: unlessMutant("test/support/generate-first.ts"),
+        include: [files("**/*")],
+        exclude: [files("**/*.{sim,live,alone,gate,release}")],
+        testTimeout: mode === "soak" ? 1_200_000 : 120_000,
+      },
+      {
+        ...simulation,
+        ...sharedProcess,
+        name: `${tier}-simulation`,
+        include: [files("**/*.sim")],
+        exclude: ownProcess,
+      },
+      { ...simulation, name: `${tier}-simulation-own-process`, include: ownProcess },
+    ],
+    [
+      {
+        ...live,
+        name: `${tier}-live`,
+        include: [files("**/*.live")],
+        // The live tests of `npm test` wait about as long as they compute, and their timeouts allow for a busy host.
+        maxWorkers: (tier === "quick" ? 2 : 1) * availableParallelism(),
+      },
+    ],
+  ];
+}
+
+/** Each scenario has up to seven threads, and a starved one cannot keep the default timing. */
+const ALONE: Project = {
+  ...live,
+  name: "release-alone",
+  include: ["test/**/*.alone.release.test.ts"],
+  maxWorkers: 1,
+  maxConcurrency: 3,
+};
 
 export default defineConfig(({ mode }) => ({
   root: import.meta.dirname,
@@ -147,8 +126,15 @@ export default defineConfig(({ mode }) => ({
     // The generated code is large plain JavaScript, which Node loads faster by itself.
     server: { deps: { external: [/wire\/generated\/[\w-]+\.js$/] } },
     // Each project loads this file again, with the mode that it is given.
-    projects: groupsOf(mode).flatMap((group, at) =>
-      group.map((test) => ({ extends: true, mode, test: { ...test, sequence: { groupOrder: at + 1 } } })),
-    ),
+    projects: Object.entries(TIERS)
+      .flatMap(([tier, suffix]) => groupsOf(tier, suffix, mode))
+      .concat([[ALONE]])
+      .flatMap((group, at) =>
+        group.map(({ exclude = [], ...test }) => ({
+          extends: true,
+          mode,
+          test: { ...test, exclude: [...exclude, ...passed], sequence: { groupOrder: at + 1 } },
+        })),
+      ),
   },
 }));

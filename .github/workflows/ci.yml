@@ -27,14 +27,14 @@ jobs:
           ${{ fromJSON(
             github.event_name == 'schedule' && '["release","soak"]'
             || inputs.run && inputs.run != 'gate' && format('["{0}"]', inputs.run)
-            || '["check","package","traces","test","simulations","live","alone"]'
+            || '["check","package","test","simulations","live"]'
           ) }}
     runs-on: ubuntu-latest
     # The stages install Debian packages, and make network namespaces.
     container:
       image: node:20-bookworm
       options: --init --privileged
-    timeout-minutes: ${{ (matrix.stage == 'soak' || matrix.stage == 'mutants') && 330 || 90 }}
+    timeout-minutes: ${{ contains(fromJSON('["release","mutants","soak"]'), matrix.stage) && 330 || 30 }}
     steps:
       - uses: actions/checkout@v6
         with:

@@ -7,17 +7,17 @@ import { ROOT } from "../project.mjs";
 
 /** The live tests that run for minutes at their full size. */
 const CAMPAIGNS = [
-  "backup-cost.live",
+  "backup-cost.alone",
   "broker-fuzz.live",
   "chaos.live",
   "coordination.live",
   "increments.live",
   "kill-nine.live",
-  "namespace-flood.release",
+  "namespace-flood.alone",
   "random-crashes.live",
   "server-kills.live",
-  "why.live",
-].map((name) => `test/long/${name}.test.ts`);
+  "why-sample.alone",
+].map((name) => `test/long/${name}.release.test.ts`);
 
 const VITEST = "node node_modules/vitest/vitest.mjs run --mode soak";
 const NEWEST_NODE = "npx --yes --package node@latest --";
@@ -49,7 +49,7 @@ export async function soakParts(seed) {
     .map((path) => `test/${path.replaceAll("\\", "/")}`)
     .filter((path) => path.endsWith(".test.ts") && !CAMPAIGNS.includes(path))
     .sort();
-  const live = files.filter((path) => /\.(live|release)\.test\.ts$/.test(path));
+  const live = files.filter((path) => /\.(live|alone)\./.test(path));
   const computed = files.filter((path) => !live.includes(path));
   const testJobs = (vitest, paths, size) =>
     batches(rotated(paths, seed), size).map((batch) => `TEST_SEED=${seed} ${vitest} ${batch.join(" ")}`);

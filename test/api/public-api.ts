@@ -1,4 +1,7 @@
-/** Every public function and method, with its parameters. `wrong-arguments.live.test.ts` fails if one is missing. */
+/**
+ * Every public function and method, with its parameters. `wrong-arguments.live.release.test.ts` fails if one is
+ * missing.
+ */
 import { join } from "node:path";
 import { type Cluster, type CommandClient, GraftError, type NatsConnection } from "../../src/index.ts";
 import {

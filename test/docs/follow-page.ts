@@ -2,13 +2,13 @@
  * Follows a page of the manual, block by block, in a project that has the package.
  *
  * - A `js` block whose first line is `// NAME` is saved under that name. Other `js` blocks are fragments, which
- *   `snippets.live.test.ts` compiles.
+ *   `snippets.live.gate.test.ts` compiles.
  * - A line of an `sh` block with the comment `# terminal N` runs until the page ends or that terminal gets another
  *   line, which may be `^C`. It is then stopped as by Ctrl-C. Any other line runs to completion, once the programs that
  *   are still running have printed something. All must exit with code 0.
  * - The lines of a `text` block must have been printed since the `sh` block before it began. A number at the end of a
  *   line may differ.
- * - A `console` block is left to `transcripts.live.test.ts`.
+ * - A `console` block is left to `transcripts.live.release.test.ts`.
  *
  * A free port replaces the default port. `npm run check:package` tests the installation itself.
  */

@@ -1,4 +1,7 @@
-/** Checks that `operator-guides.live.test.ts`, which reads the English pages, covers the commands of both languages. */
+/**
+ * Checks that `operator-guides.live.release.test.ts`, which reads the English pages, covers the commands of both
+ * languages.
+ */
 import { expect, test } from "vitest";
 import { CHANGES, FURTHER_TASKS, GUIDES, NOT_TYPED, STEPS, sectionsOf, TURN_ON_TLS } from "./operator-steps.ts";
 import { codeBlocksOf, read } from "./pages.ts";

@@ -1,4 +1,6 @@
-/** Finds the sections of the operator's guides, in the order in which `operator-guides.live.test.ts` types them. */
+/**
+ * Finds the sections of the operator's guides, in the order in which `operator-guides.live.release.test.ts` types them.
+ */
 import { anchorsOf, type CodeBlock, codeBlocksOf, localLinksOf, read } from "./pages.ts";
 
 export const GUIDES = [
@@ -83,6 +85,6 @@ export const NOT_TYPED = [
   "deployment.md#docker-compose",
   "deployment.md#kubernetes",
   "nats.md#run-three-nats-servers",
-  // `operator-mode.release.test.ts` runs this one.
+  // `operator-mode.alone.release.test.ts` runs this one.
   "security.md#use-a-server-in-operator-mode",
 ];

@@ -1,4 +1,7 @@
-/** A state machine of backup-cost.live.test.ts. A command adds as many blocks of one MiB as its first byte says. */
+/**
+ * A state machine of backup-cost.alone.release.test.ts. A command adds as many blocks of one MiB as its first byte
+ * says.
+ */
 const BLOCK_BYTES = 2 ** 20;
 
 export function createStateMachine() {

@@ -1,4 +1,7 @@
-/** A node of backup-cost.live.test.ts. It prints its process id, and a line whenever it gains or loses the lease. */
+/**
+ * A node of backup-cost.alone.release.test.ts. It prints its process id, and a line whenever it gains or loses the
+ * lease.
+ */
 import { once } from "node:events";
 import { startNode } from "../../dist/index.js";
 

@@ -1,5 +1,5 @@
-// An application that runs a node with `startNode`, for disk-faults.live.test.ts. It accepts the flags which that test
-// passes to `graft node`, and prints the same lines: the node's start, its log, and the code of its error.
+// An application that runs a node with `startNode`, for disk-faults.live.release.test.ts. It accepts the flags which
+// that test passes to `graft node`, and prints the same lines: the node's start, its log, and the code of its error.
 import { parseArgs } from "node:util";
 import { startNode } from "graft-ts";
 

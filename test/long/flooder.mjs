@@ -1,7 +1,7 @@
 /**
- * The application that overloads its namespace in namespace-flood.release.test.ts. Over IPC, the parent names a kind of
- * flood to send or a limit to exceed. The reply lists the outcomes of the calls: "ok", an error code, or the name of
- * the limit that refused a call.
+ * The application that overloads its namespace in namespace-flood.alone.release.test.ts. Over IPC, the parent names a
+ * kind of flood to send or a limit to exceed. The reply lists the outcomes of the calls: "ok", an error code, or the
+ * name of the limit that refused a call.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { connect as connectNats } from "@nats-io/transport-node";

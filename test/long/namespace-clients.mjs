@@ -1,5 +1,5 @@
 /**
- * The clients of namespaces.live.test.ts, which run in a network namespace of their own. The parent calls
+ * The clients of namespaces.alone.release.test.ts, which run in a network namespace of their own. The parent calls
  * the functions of `calls` over IPC.
  *
  * There is one client for each NATS server. Each has a worker that creates keys and reads them back,

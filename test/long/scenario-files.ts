@@ -20,7 +20,7 @@ export const LIVE_SCENARIOS = [
 
 /**
  * This scenario takes four minutes and tests the default timing, so it cannot be slowed down. Only
- * live-scenarios.release.test.ts plays it on a live cluster.
+ * live-scenarios.alone.release.test.ts plays it on a live cluster.
  */
 export const LEADER_FLAP = "20-leader-flap.scenario";
 

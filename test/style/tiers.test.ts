@@ -22,12 +22,13 @@ test("every file that is named like a test belongs to exactly one Vitest project
   expect(listed.map(({ path }) => path).sort()).toEqual(files.sort());
 });
 
-test("no test file has a suffix other than .sim, .live or .release, because it would silently run as a unit test", () => {
-  expect(listed.filter(({ path }) => /\.(?!(sim|live|release)\.)[a-z]+\.test\.ts$/i.test(path))).toEqual([]);
+test("no test file has an unknown suffix, or its tier before its kind, because it would silently run in another project", () => {
+  const named = /\/[^./]+(\.\d[^./]*)*(\.(sim|live|alone))?(\.(gate|release))?\.test\.ts$/;
+  expect(listed.filter(({ path }) => !named.test(path))).toEqual([]);
 });
 
 test("no unit test simulates a scenario, because a real timer that another one has left would fail it", () => {
-  const units = listed.filter(({ project }) => project === "quick-unit").map(({ path }) => path);
+  const units = listed.filter(({ project }) => project.endsWith("-unit")).map(({ path }) => path);
   expect(units.filter((path) => /^import .*\bsimulateScenario\b/m.test(read(path)))).toEqual([]);
 });
 

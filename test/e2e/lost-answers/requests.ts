@@ -1,4 +1,4 @@
-/** The rows of the table in `table.live.test.ts`: every kind of request that changes something. */
+/** The rows of the table in `table.live.release.test.ts`: every kind of request that changes something. */
 import { connect } from "../../../src/lib/client/connect.ts";
 import type { Graft } from "../../../src/lib/client/graft.ts";
 import type { Schedule } from "../../../src/lib/client/jobs/schedules/schedule.ts";

@@ -1,4 +1,7 @@
-/** The embedded broker answers the transcripts as nats-server does in `test/conformance/transcripts.live.test.ts`. */
+/**
+ * The embedded broker answers the transcripts as nats-server does in
+ * `test/conformance/transcripts.live.release.test.ts`.
+ */
 import { SERVER_KINDS } from "../../conformance/servers.ts";
 import { describeTranscripts } from "../../conformance/transcript-suite.ts";
 

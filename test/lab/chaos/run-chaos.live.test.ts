@@ -1,4 +1,6 @@
-/** The effect of each option of `runChaos`, in two short runs. `test/e2e/chaos.live.test.ts` has longer ones. */
+/**
+ * The effect of each option of `runChaos`, in two short runs. `test/e2e/chaos.live.release.test.ts` has longer ones.
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";

@@ -1,6 +1,6 @@
 /**
  * The effect of each option of `startNode`. `raft-node.live.test.ts` covers `join` and `stateMachine`, and the tests of
- * `test/e2e/security.live.test.ts` cover the logins that need nats-server.
+ * `test/e2e/security.live.release.test.ts` cover the logins that need nats-server.
  */
 import { statSync } from "node:fs";
 import { writeFile } from "node:fs/promises";

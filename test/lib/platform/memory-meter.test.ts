@@ -1,4 +1,6 @@
-/** What the memory meter reads, and its limits. `test/e2e/memory.live.test.ts` runs the meter in a real node. */
+/**
+ * What the memory meter reads, and its limits. `test/e2e/memory.live.release.test.ts` runs the meter in a real node.
+ */
 import { getHeapSpaceStatistics } from "node:v8";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { cgroupLimitBytes } from "../../../src/lib/platform/cgroup-limit.ts";

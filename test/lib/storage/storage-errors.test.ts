@@ -1,4 +1,7 @@
-/** How the storage reports the host's errors. test/long/disk-faults.live.test.ts injects them into running nodes. */
+/**
+ * How the storage reports the host's errors. test/long/disk-faults.live.release.test.ts injects them into running
+ * nodes.
+ */
 import { chmodSync, chownSync, mkdirSync, writeFileSync } from "node:fs";
 import { constants, userInfo } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-/** What `graft backup` and `graft verify` print. test/e2e/backup.live.test.ts runs them against a cluster. */
+/** What `graft backup` and `graft verify` print. test/e2e/backup.live.gate.test.ts runs them against a cluster. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";

@@ -1,6 +1,6 @@
 /**
  * Unit tests of the send window, which limits the unacknowledged bytes that a leader has in flight to one follower.
- * `test/lib/raft/driver/slow-link.sim.test.ts` tests the window over simulated links.
+ * `test/lib/raft/driver/slow-link.sim.release.test.ts` tests the window over simulated links.
  */
 import { expect, test } from "vitest";
 import type { Effect } from "../../../../src/lib/raft/core/effect.ts";

@@ -1,6 +1,6 @@
 /**
- * Each scenario in test/scenarios passes. scenario-strength.sim.test.ts checks that it also passes with other seeds,
- * and fails with the bug that it guards against. It also plays the longest scenario, which is left out here.
+ * Each scenario in test/scenarios passes. scenario-strength.sim.release.test.ts checks that it also passes with other
+ * seeds, and fails with the bug that it guards against. It also plays the longest scenario, which is left out here.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";

@@ -1,6 +1,6 @@
 /**
- * Runs one seed for each kind of greedy client, which floods the cluster with requests. campaigns.sim.test.ts runs
- * more.
+ * Runs one seed for each kind of greedy client, which floods the cluster with requests. campaigns.sim.release.test.ts
+ * runs more.
  */
 import { expect, test } from "vitest";
 import { Rng } from "../../../../src/lab/rng.ts";

@@ -98,7 +98,7 @@ test("a killed `graft restore` or `graft rescue` can be run again, and until the
     const args = [...command, "--data", folder, "--json"];
     for (const moment of moments.slice(0, repeats(2, 4))) await killedAt(moment, folder, args);
     // On a busy host the command may finish before it is killed, so this check is conditional.
-    // lib/node/restore/interruption.sim.test.ts interrupts the commands deterministically.
+    // lib/node/restore/interruption.sim.release.test.ts interrupts the commands deterministically.
     if (readdirSync(folder).some((name) => name.startsWith("unfinished"))) {
       const node = new GraftProcess(["node", "--json", "--name", "fixture", "--data", folder, "--nats", nats]);
       expect(await codeOf(node)).toBe("RESTORE_UNFINISHED");

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 test.each([
   ["test", 3],
   ["soak", 30],
-])("in the Vitest mode %s, kill-nine.live.test.ts kills the cluster's process %d times", (mode, kills) => {
-  const args = ["node_modules/vitest/vitest.mjs", "list", "--mode", mode, "test/long/kill-nine.live.test.ts"];
+])("in the Vitest mode %s, kill-nine.live.release.test.ts kills the cluster's process %d times", (mode, kills) => {
+  const args = ["node_modules/vitest/vitest.mjs", "list", "--mode", mode, "test/long/kill-nine.live.release.test.ts"];
   expect(execFileSync(process.execPath, args, { encoding: "utf8" })).toContain(`in ${kills} kills`);
 });

@@ -1,5 +1,5 @@
 /**
- * Injects every fault of `why-trials.ts` once, because the gate's seed draws only some of them. No record may be wrong,
+ * Injects every fault of `why-trials.ts` once, because the sample draws only some of them. No record may be wrong,
  * since a tolerance would hide a fault that is always explained wrongly. This needs a host that does not stall.
  */
 import { expect, test } from "vitest";

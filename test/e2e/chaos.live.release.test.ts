@@ -1,4 +1,4 @@
-/** Short but complete chaos runs on a live cluster. The long runs are in `test/long/chaos.live.test.ts`. */
+/** Short but complete chaos runs on a live cluster. The long runs are in `test/long/chaos.live.release.test.ts`. */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

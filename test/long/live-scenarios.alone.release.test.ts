@@ -14,7 +14,8 @@ afterAll(() => rmSync(folder, { recursive: true }));
 for (const { name, text } of LIVE_SCENARIOS) {
   const path = join(folder, name);
   writeFileSync(path, text);
-  // Only LEADER_FLAP runs on nats-server here, because live-scenarios.live.test.ts plays the other scenarios on it.
+  // Only LEADER_FLAP runs on nats-server here, because slowed-scenarios.alone.release.test.ts plays the other scenarios
+  // on it.
   test.concurrent.for(name === LEADER_FLAP ? ["embedded", "nats-server"] : ["embedded"])(
     `the scenario ${name} passes at its original speed on a live cluster with the broker %s`,
     { timeout: PLAY_MS_MAX },

@@ -1,5 +1,5 @@
 /**
- * The simulator runs of the full CI check: 200 seeds with random faults and workloads, and some seeds of each preset, a
+ * The simulator runs of the release tier: 200 seeds with random faults and workloads, and some seeds of each preset, a
  * fault profile that is never picked at random.
  */
 import { expect, test } from "vitest";
