@@ -147,7 +147,8 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "line.faultEnded": "故障已解除：{fault}",
   "line.faultEndedHits": "故障已解除：{fault}（命中 {hits} 条消息）",
   "line.faultEndedDropped": "故障已解除：{fault}（命中 {hits} 条消息，其中 {dropped} 条因超出上限被丢弃）",
-  "line.lineBroke": "[{one}] 与 [{other}] 之间的线路因积压达到 64 MiB 而中断：恢复之前，这条线路上的消息都会丢失",
+  "line.lineBroke":
+    "[{one}] 与 [{other}] 之间的线路因积压达到 64 MiB 而中断：积压的消息已丢失；如果两边被分区隔开，分区期间再发的消息也会丢失",
   "line.clientLineBroke": "客户端 {client} 的连接已断开，连接上积压的 64 MiB 消息全部丢失",
   "timeline.writeFailed.executed": "客户端 {client} 收到 UNCERTAIN：{write}，已发往集群",
   "timeline.writeFailed.notExecuted": "客户端 {client} 收到 UNCERTAIN：{write}，未发出",

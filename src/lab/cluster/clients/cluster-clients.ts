@@ -84,7 +84,7 @@ export class ClusterClients implements FaultyClients {
       const session = new FaultySession({
         inner: deps.client,
         revoke: (id) => revokeLease({ ...options, servers: nearServers }, given, id, this.#ending),
-        takeWriteFault: (write) => this.failingWrites.take(name, write),
+        takeWriteFault: (decode) => this.failingWrites.take(name, decode),
       });
       const client: OpenClient = { name, session, line, pauses: [] };
       this.#open.add(client);

@@ -43,9 +43,14 @@ export class FailingWrites {
     this.#faults.set(client, [...(this.#faults.get(client) ?? []), fault]);
   }
 
-  /** Uses up the oldest fault that matches the write. Returns null if there is none. */
-  take(client: string, write: ClientWrite): WriteFault | null {
+  /**
+   * Uses up the oldest fault that matches the write. Returns null if there is none. A large command is slow to decode,
+   * so `decode` is called only while a fault is waiting.
+   */
+  take(client: string, decode: () => ClientWrite): WriteFault | null {
     const faults = this.#faults.get(client) ?? [];
+    if (faults.length === 0) return null;
+    const write = decode();
     const fault = faults.find(({ key }) => key === null || changes(write, key));
     if (fault === undefined) return null;
     faults.splice(faults.indexOf(fault), 1);

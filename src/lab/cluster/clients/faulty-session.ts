@@ -22,7 +22,7 @@ export interface FaultySessionDeps {
   /** Ends a lease in the cluster, even if the client is cut off. */
   readonly revoke: (leaseId: string) => Promise<void>;
   /** Returns null if the write must not fail. */
-  readonly takeWriteFault: (write: ClientWrite) => WriteFault | null;
+  readonly takeWriteFault: (decode: () => ClientWrite) => WriteFault | null;
 }
 
 const RENEWED: Outcome = { index: 0, result: new Uint8Array() };
@@ -71,13 +71,17 @@ export class FaultySession implements ProposalClient {
   readonly query: ProposalClient["query"] = (...call) => this.#deps.inner.query(...call);
 
   readonly execute: ProposalClient["execute"] = (command, options) =>
-    this.#write(machineWriteOf(command), () => this.#deps.inner.execute(command, options));
+    this.#write(
+      () => machineWriteOf(command),
+      () => this.#deps.inner.execute(command, options),
+    );
 
   submit(proposal: ClientProposal, target: Target = "machine", signal?: AbortSignal): Promise<Outcome> {
     const send = (): Promise<Outcome> => this.#deps.inner.submit(proposal, target, signal);
-    if (target !== "machine" && concernsJobs(proposal.command)) return send().finally(() => this.#resumed(signal));
-    const write = target === "machine" ? machineWriteOf(proposal.command) : storeWriteOf(proposal.command);
-    if (write !== null) return this.#write(write, send);
+    if (target === "machine") return this.#write(() => machineWriteOf(proposal.command), send);
+    if (concernsJobs(proposal.command)) return send().finally(() => this.#resumed(signal));
+    const write = storeWriteOf(proposal.command);
+    if (write !== null) return this.#write(() => write, send);
     const command = extendedCommands.decode(proposal.command);
     // A client that closes waits for the answers to its commands.
     if (command?.revokeLease) this.resume();
@@ -109,8 +113,8 @@ export class FaultySession implements ProposalClient {
     if (paused !== null) await abortable(new Promise<void>((resolve) => paused.waiting.push(resolve)), signal);
   }
 
-  async #write(write: ClientWrite, send: () => Promise<Outcome>): Promise<Outcome> {
-    const fault = this.#deps.takeWriteFault(write);
+  async #write(decode: () => ClientWrite, send: () => Promise<Outcome>): Promise<Outcome> {
+    const fault = this.#deps.takeWriteFault(decode);
     if (fault === null) return await send();
     if (fault.executed) await send();
     throw uncertain("failNextWrite has lost the answer");
