@@ -196,7 +196,7 @@ export interface Read {
 export interface Transfer {
   readonly to: NodeId;
   readonly startedMs: number;
-  readonly deadlineMs: number;
+  deadlineMs: number;
   /** TimeoutNow is sent only when the target has the whole log (thesis 3.10). */
   timeoutNowSent: boolean;
 }

@@ -6,7 +6,7 @@
  * if none does in time, the transfer is abandoned.
  */
 
-import { isResponsive } from "./contact.ts";
+import { contactOf, isResponsive } from "./contact.ts";
 import type { Cause } from "./effect.ts";
 import { successorOf } from "./extensions/succession.ts";
 import { HUNG_SYNC_MS, majoritySyncMs, ownSyncMs, reportedSyncMs } from "./extensions/sync-time.ts";
@@ -69,13 +69,16 @@ export const newTransfer = (state: ServerState, leader: Leader, to: NodeId, nowM
 
 /**
  * Abandons a transfer whose time is up. A majority may have become fast since the transfer began, or the target may
- * have failed, so this can happen before the deadline.
+ * have failed. So the time that commands may wait is counted anew, from the target's last answer, and can only
+ * shorten the transfer.
  */
 export function expireTransfer(state: ServerState, leader: Leader, nowMs: number): void {
-  if (leader.transfer === null) return;
-  const { to, startedMs, deadlineMs } = leader.transfer;
-  const allowedUntilMs = startedMs + allowedMs(state, leader, leader.progress.get(to), nowMs);
-  if (nowMs >= Math.min(deadlineMs, allowedUntilMs)) leader.transfer = null;
+  const { transfer } = leader;
+  if (transfer === null) return;
+  const target = leader.progress.get(transfer.to);
+  const fromMs = Math.max(transfer.startedMs, target === undefined ? 0 : contactOf(target).silentSinceMs);
+  transfer.deadlineMs = Math.min(transfer.deadlineMs, fromMs + allowedMs(state, leader, target, nowMs));
+  if (nowMs >= transfer.deadlineMs) leader.transfer = null;
 }
 
 /** Returns true if the target was told to campaign. It will lead soon, unless the transfer times out. */

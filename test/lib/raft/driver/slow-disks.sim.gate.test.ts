@@ -232,6 +232,20 @@ describe("a leader with a fast disk, under load,", () => {
     await expect(done).rejects.toMatchObject({ code: "TIMED_OUT", values: { timeoutMs: 1_000 } });
   });
 
+  test("hands over to a target whose disk recovers just after the majority has", async () => {
+    const { rig, syncMs, load, leaders, nodes } = await running();
+    rig.isolated.add("n2");
+    syncMs[2] = 4_000;
+    load(2_000);
+    syncMs[2] = 1;
+    const done = nodes[0].driver.transferLeadership("n3");
+    load(1_400);
+    rig.isolated.clear();
+    load(1_500);
+    await done;
+    expect(leaders()).toEqual(["n1", "n3"]);
+  });
+
   test.each([
     ["n2 is back with a fast disk", "n2", ({ rig }) => rig.isolated.clear()],
     ["the target falls silent", null, ({ rig }) => rig.isolated.add("n3")],
