@@ -64,9 +64,11 @@ class Elections extends EventEmitter {
     return { role: id === leader ? "leader" : "follower", term, leader, connected: true, holdsLease: true, ...indexes };
   }
 
+  readonly put = (): Promise<unknown> => elapse(SCRIPT.putMs).then(() => this.outage);
+
   /** Makes `connectKv` return a client of this cluster. */
   serveClients(): void {
-    const put = () => elapse(SCRIPT.putMs).then(() => this.outage);
+    const { put } = this;
     vi.spyOn(kvClients, "connectKv").mockResolvedValue({ client: { put }, close: async () => undefined } as never);
   }
 }
@@ -151,7 +153,7 @@ function threadCluster(size: number) {
       events.on("event", listener);
       return () => events.off("event", listener);
     },
-    connect: async () => ({ kv: { put: nothing }, stats: () => ({ claims: 1, claimsLost: 0 }) }),
+    connect: async () => ({ kv: { put: elections.put }, stats: () => ({ claims: 1, claimsLost: 0 }) }),
     access: async () => ({ nats: { servers: [] } }),
     inject: nothing,
     heal: nothing,

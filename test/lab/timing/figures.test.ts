@@ -109,6 +109,7 @@ test("a live measurement on sites watches with one site lost, and times the loss
   const onSites = { ...task, nodes: 5, conditions: { ...conditions, layout, rttMs: 150 }, durationMs: 2000, trials: 2 };
   const result = await finished(measureLive(onSites, new AbortController().signal, () => {}));
   expect(result).toMatchObject({ watchedMs: 2000, siteLoss: { samplesMs: [150, 150] } });
+  expect(result.siteLossWrite.samplesMs).toEqual([190, 190]);
   expect(clusters[0].isolated.map(String)).toEqual(["eu,n3", "eu,n1", "eu,n1"]);
 });
 
