@@ -20,6 +20,8 @@ const VARIABLES = {
     string(): { transform(convert: (text: string, context: any) => unknown): unknown };
     NEVER: never;
     object<Shape>(shape: Shape): import("graft-ts").InputSchema<Shape>;
+    looseObject(shape: object): import("graft-ts").InputSchema<{ items: { name: string; count: number }[] }>;
+    array(item: unknown): unknown;
   }`,
   cluster: 'import("graft-ts").Cluster',
   operator: 'import("graft-ts").Operator',

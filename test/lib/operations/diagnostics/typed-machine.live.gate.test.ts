@@ -53,11 +53,11 @@ test("a node reports the module that it has loaded, the bugs of its handlers, an
     {
       kind: "command",
       handler: "book",
-      frames: expect.arrayContaining([expect.stringMatching(/priceOf.*hotel.mjs:1:/)]),
+      frames: expect.arrayContaining([expect.stringMatching(/hotel.mjs:1:\d+$/)]),
     },
     { kind: "query", handler: "price", error: "TypeError" },
   ]);
-  expect(lines.join()).not.toMatch(/cents|secret/);
+  expect(lines.join()).not.toMatch(/cents|secret|priceOf/);
 
   await commands.earn();
   await queries.total();
