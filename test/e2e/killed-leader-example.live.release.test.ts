@@ -1,4 +1,4 @@
-/** Waits for a whole default TTL, so it stands apart from `coordination-examples.live.gate.test.ts`. */
+/** Waits for a whole default TTL, so it stands apart from `coordination-examples.live.release.test.ts`. */
 import { expect, onTestFinished, test } from "vitest";
 import { startCluster } from "../../src/lab/cluster/cluster.ts";
 import { STEADY } from "../support/live-cluster.ts";
