@@ -48,7 +48,7 @@ const ROWS: readonly Row[] = [
   { fault: "isolate f", effect: blocksUntil("heal") },
   { fault: "block AppendEntries to f", effect: blocksUntil("heal") },
   { fault: "hold AppendEntries to f", effect: `heal; ${blocksUntil("release")}` },
-  { before: `hold AppendEntriesAnswer from f; ${BLOCKED}`, fault: "release", effect: RELEASED },
+  { before: `hold AppendEntries to f; ${BLOCKED}`, fault: "release", effect: RELEASED },
   { fault: "link all > f drop 100%", effect: blocksUntil("heal") },
   { fault: "link all > f delay 1m", effect: blocksUntil("heal") },
   { fault: "link all > f reorder 1m..2m", effect: blocksUntil("heal") },
