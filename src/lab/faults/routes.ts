@@ -242,7 +242,7 @@ export class Routes {
     return backlog !== undefined;
   }
 
-  /** Of several partitions that separate two hosts, the oldest holds their messages. */
+  /** If several partitions separate two hosts, the oldest one holds their messages. */
   #backlogOfPartition({ from, to }: Transit): Backlog | undefined {
     for (const { sides, counter } of this.#periods[0]?.partitions ?? []) {
       const one = sideOf(sides, from);

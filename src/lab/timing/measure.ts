@@ -28,7 +28,7 @@ export type Flaw = "elections" | "lease" | "failover" | "lock" | "farLeader";
 export interface TimingResult extends Record<"crash" | "pause", FailoverTimes> {
   /** Present if the cluster has sites, and survives the loss of the first one. */
   readonly siteLoss?: FailoverTimes;
-  /** Of the same trials, the time until a client in the second site has had a write acknowledged again. */
+  /** The time from the same losses until a client in the second site has had a write acknowledged again. */
   readonly siteLossWrite?: FailoverTimes;
   readonly setting: TimingSetting;
   /** The interval at which heartbeats were sent. It is less than `setting.heartbeatMs` if the lease caps it. */
