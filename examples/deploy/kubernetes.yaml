@@ -67,7 +67,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: graft
-          image: registry.example/graft-ts:0.17.0
+          image: registry.example/graft-ts:0.18.0
           env:
             - name: GRAFT_ID
               valueFrom:
