@@ -7,10 +7,16 @@ import { type NatsConfigMessage, natsConfigText as text } from "./text.ts";
 /** The logins of one configuration by their public keys. The server knows a user only by its key. */
 type Logins = ReadonlyMap<string, Login>;
 
-/** The lines of the printed users that differ between configurations: a key, or a row of subjects. */
+/**
+ * Matches a line with a user's key, such as `nkey: UABC`, or with a row of quoted subjects. The comparison of logins
+ * and rights reports changes of these lines, so `droppedSettings` skips them.
+ */
 const KEY_OR_SUBJECTS = /^(nkey: \w+|"[^"]*"(, "[^"]*")*)$/;
 
-/** Returns no message if the same keys can log in with the same rights, and the file has no settings of its own. */
+/**
+ * Lists what changes if `configuration` replaces the earlier file: who can log in, the cluster's name, each user's
+ * rights, and settings that were added to the file by hand and would be lost. The list is empty if nothing changes.
+ */
 export function changesFrom(earlier: EarlierFile, configuration: string, cluster: string): NatsConfigMessage[] {
   const { file, content, settings } = earlier;
   const formerCluster = settings.options.cluster;
@@ -24,7 +30,10 @@ export function changesFrom(earlier: EarlierFile, configuration: string, cluster
   ];
 }
 
-/** The keys are compared, and the names only label the result. */
+/**
+ * Reports the users who gain a login, get another key, or lose their login. The server knows a user only by its key,
+ * and the name is just a comment in the file. So the keys are compared, and the names only label the result.
+ */
 function loginChanges(before: Logins, after: Logins): NatsConfigMessage[] {
   const gaining = loginsOnlyIn(after, before);
   const losing = loginsOnlyIn(before, after);
@@ -44,8 +53,11 @@ const clusterChange = (before: Logins, former: string, cluster: string): NatsCon
   text("from.otherCluster", { former, cluster, users: [...before.values()].map(({ user }) => user).join(", ") });
 
 /**
- * Compares each login with the earlier one of the same key, or else with the one whose key it replaces. A new name of
- * the cluster has its own message, so it is left out of the comparison.
+ * Reports the rights that each user gains or loses. A login is compared with the earlier login of the same key. If its
+ * key is new, it is compared with the login that it replaces, which has the same user name.
+ *
+ * The subjects contain the cluster's name, so renaming the cluster would seem to change every right. That change has
+ * its own message, so the earlier subjects are translated to the new name first.
  */
 function rightChanges(before: Logins, after: Logins, formerCluster: string, cluster: string): NatsConfigMessage[] {
   const replaced = loginsOnlyIn(before, after);
@@ -65,11 +77,17 @@ function rightChanges(before: Logins, after: Logins, formerCluster: string, clus
   });
 }
 
-/** A key that has moved to another user's file takes its holders along, so both names are given. */
+/**
+ * Names the user in a message about rights. If a key file was renamed, say from `shop.nk` to `admin.nk`, everyone who
+ * still has the key of `shop` gets the rights of `admin`. The label then gives both names.
+ */
 const labelOf = ({ user }: Login, former: Login | undefined): NatsConfigMessage =>
   former === undefined || former.user === user ? () => user : text("from.renamed", { user, former: former.user });
 
-/** The message gives only the number of a line, because the line may hold a password. */
+/**
+ * Reports the first setting of the earlier file that the new configuration lacks, such as one that was added by hand.
+ * That line may hold a password, so the message gives only its number.
+ */
 function droppedSettings(file: string, content: string, configuration: string): NatsConfigMessage[] {
   const kept = new Set(configuration.split("\n").map(settingOf));
   const index = content

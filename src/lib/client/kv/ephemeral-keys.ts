@@ -32,15 +32,22 @@ export class EphemeralKeys {
   #lease: ClientLease | null = null;
   #endedLeaseIds: readonly string[] = [];
   /**
-   * The keys that the end of the last lease has deleted, and that are not written again yet. Each end makes a new set.
+   * The keys that were deleted when the last lease ended, and that have not been written again yet. Whenever a lease
+   * ends, a new set replaces this one.
    */
   #lostKeys = new Set<string>();
   #lossReason: LossReason = "ended";
   #isRestoring = false;
-  /** The last lease under which each write may have been executed. */
+  /**
+   * For each write, the last lease under which it may have been executed. When a lost key turns out to exist again,
+   * `#reportIfTaken` uses this to decide whether this client can have written it.
+   */
   readonly #sentUnder = new WeakMap<CheckedWrite, ClientLease>();
 
-  /** The keys under `ownPrefix` are the library's, and their loss is not reported. */
+  /**
+   * The library writes ephemeral keys of its own under `ownPrefix`. They are not the application's, so their loss is
+   * not reported.
+   */
   constructor(context: ClientContext, ownPrefix: string) {
     this.#context = context;
     this.#ownPrefix = ownPrefix;
@@ -101,8 +108,9 @@ export class EphemeralKeys {
   }
 
   /**
-   * Notes an increment or an update that has just been sent, and that may leave the key with its lease. The key is then
-   * not written again, because its value came from the one before.
+   * Notes an increment or an update that has just been sent. Such a write may leave an ephemeral key attached to its
+   * lease. Its new value is computed from the previous one, so the remembered `put` is outdated. If the lease ends, the
+   * key is therefore reported as lost, and not written again.
    */
   noteChange(key: string, sent: Promise<Result>, keptLease: (result: Result) => boolean, endsTtl = false): void {
     const intent = this.#intents.latest(key);
@@ -112,7 +120,8 @@ export class EphemeralKeys {
       intent.type === "keep"
         ? { type: "report", lease: this.#lease, expiresAtMs }
         : { ...intent, ...(endsTtl && { expiresAtMs }) };
-    // Of these two, the later one counts if the key has kept its lease.
+    // Only the result shows whether the key is still ephemeral, so note both cases. The first note gives the key up if
+    // the write is executed. The second overrides the first if the key has kept its lease.
     this.noteWrite([key], sent, ({ transaction }) => transaction?.done !== false);
     this.#intents.note([[key, next]], sent, keptLease);
   }
@@ -135,7 +144,10 @@ export class EphemeralKeys {
     return intent?.type === "keep" ? intent.write : null;
   }
 
-  /** Reports a key that is not written again, once its lease has ended and no write of it is in flight. */
+  /**
+   * Some keys are not written again when their lease ends, such as those of a transaction. This reports the loss of
+   * such a key once its lease has ended and no write of it is in flight, unless its TTL is over anyway.
+   */
   #reportIfEnded(key: string): void {
     const intent = this.#intents.latest(key);
     if (intent?.type !== "report" || !intent.lease.hasEnded || this.#intents.isInFlight(key)) return;
@@ -172,19 +184,21 @@ export class EphemeralKeys {
     for (let failures = 0; ; failures += 1) {
       await abortablePause(clock, backoffMs(RESTORE_PAUSE, failures), closing);
       if (closing.aborted || this.#intents.size === 0) break;
-      // If another lease ends meanwhile, a write that succeeds may be gone again. It then counts
-      // only in this outdated set.
+      // The new lease may end during this attempt too, and delete keys that were just written. `#lostKeys` is then
+      // replaced by a new set. This attempt removes keys only from the set that it began with, so the next attempt
+      // writes them all again.
       const lostKeys = this.#lostKeys;
       try {
-        // After a rollback the cluster may still have an old lease, whose keys would fail the
-        // condition and then vanish.
+        // A rollback can bring back our old lease with its keys. Our write-if-absent would skip them, and they would
+        // expire with it. So revoke the old leases first.
         await Promise.all(this.#endedLeaseIds.map((id) => store.execute({ revokeLease: { id } })));
         const writes = [...lostKeys].map((key) => this.#writeIfAbsent(key, lostKeys));
         await Promise.all(writes).finally(() => Promise.allSettled(writes));
         if (this.#lostKeys.size === 0) break;
       } catch (error) {
         if (isTemporary(error) || hasCode(error, "LEASE_EXPIRED")) continue;
-        // A limit or a permission is in the way, perhaps for good.
+        // The error is not temporary: a limit or a permission is in the way, perhaps for good. So report the keys as
+        // lost, once for each ended lease, and keep trying unless the connection is closed.
         if (reported !== lostKeys) for (const key of lostKeys) if (this.#kept(key) !== null) this.#report(key);
         reported = lostKeys;
         if (hasCode(error, "NATS_CLOSED")) break;
@@ -195,7 +209,8 @@ export class EphemeralKeys {
 
   async #writeIfAbsent(key: string, lostKeys: Set<string>): Promise<void> {
     const write = this.#kept(key);
-    // Another write of the key is in flight. If that changes nothing, the key is still to be kept alive.
+    // The application is writing or deleting this key right now. If that write turns out to change nothing, the key
+    // must still be written again. So leave it in `lostKeys` for the next attempt.
     if (write === null && this.#intents.isInFlight(key)) return;
     if (write !== null) {
       const conditions = [{ key, kind: ConditionKind.ABSENT }];
@@ -209,8 +224,11 @@ export class EphemeralKeys {
   }
 
   /**
-   * Handles a lost key that exists again, and returns false if it has vanished once more. It can be this client's only
-   * if a put, or an attempt whose answer was lost, has sent its value under the new lease.
+   * Called when a lost key could not be written again because it exists. Usually another client has taken the key, and
+   * its loss is reported. But this client may have written it under the new lease, with a `put` or with an attempt
+   * whose answer was lost. So the key counts as ours if such a write was sent and the value matches.
+   *
+   * Returns false if the key has vanished again meanwhile, so that the caller tries once more.
    */
   async #reportIfTaken(write: CheckedWrite): Promise<boolean> {
     const { key, value } = write;

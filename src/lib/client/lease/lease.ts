@@ -25,15 +25,24 @@ import type { LossReason } from "../values/lock-lost.ts";
 import { GrantOrder } from "./grant-order.ts";
 import type { LeaseTtl } from "./lease-ttl.ts";
 
-/** The lease is valid for 90% of its TTL, so just before a renewal 73% are left for a pause or an outage. */
+/**
+ * The client relies on its lease for 90% of the TTL. Just before a renewal, a sixth of the TTL has passed, which leaves
+ * 73% for a pause of the process or an outage.
+ */
 export const RENEWALS_PER_TTL = 6;
 
-/** `holderMarginMs` allows for the rates of the clocks, and this for a timer that fires late. */
+/**
+ * The client stops relying on its lease a little before the TTL is over. `holderMarginMs` allows for clocks that run at
+ * different rates, and this further margin allows for a timer that fires late.
+ */
 const TIMER_MARGIN_MS = 25;
 
 export type LeaseRequest = Omit<GrantLease, "ttlMs"> & { readonly id: string };
 
-/** The wall clock reveals a suspension of the host, during which the monotonic clock stands still. */
+/**
+ * While a host is suspended, its monotonic clock stands still, but the lease runs out in the cluster. The wall clock
+ * reveals that time, so the lease reads both clocks.
+ */
 export type LeaseClock = Clock & Partial<WallClock>;
 
 /** A moment on both clocks. */
@@ -67,7 +76,9 @@ export class ClientLease {
   readonly #clock: LeaseClock;
   readonly #listeners = new Set<() => void>();
   /**
-   * Those who wait for a valid lease cannot use `#listeners`, which never learn of a lapse that a renewal has undone.
+   * Opens at the next acknowledged renewal, or when the lease ends. A caller may find the lease lapsed while the answer
+   * to a renewal still waits in the socket. That answer undoes the lapse before `#listeners` are notified, so a
+   * listener would never be called. Such a caller waits for this latch instead.
    */
   #nextRenewal = new Latch();
   /** Settles when the cluster has answered the request for the lease. */
@@ -79,9 +90,15 @@ export class ClientLease {
   #renewed = NEVER;
   /** When the last renewal was sent. */
   #requested = NEVER;
-  /** Stands for the notification of a lapse that waits until the socket has been read. */
+  /**
+   * Set while `checkValidity` postpones the notification of a lapse until the socket has been read. The postponed
+   * callback acts only if this is still its own object.
+   */
   #postponed: object | null = null;
-  /** Renewals that were sent before this time do not count. */
+  /**
+   * When `disconnected` was last called. The cluster may have ended the lease at that moment, so the answer to a
+   * renewal that was sent earlier proves nothing.
+   */
   #disconnectedMs = Number.NEGATIVE_INFINITY;
   #wasValid = false;
   #validSinceMs = 0;
@@ -119,16 +136,16 @@ export class ClientLease {
   }
 
   /**
-   * True if the lease has lapsed although a renewal was sent in time, which is not the case after a
-   * long pause of the process.
+   * True if the lease has lapsed only because an answer is missing: a renewal was sent recently enough to make it
+   * valid. After a long pause of the process this is false, because no renewal was sent during the pause.
    */
   get lacksAnswer(): boolean {
     return !this.isValid && this.#remainingMsAfter(this.#requested) > 0;
   }
 
   /**
-   * How far the wall clock has jumped ahead, if that was the main cause of the last lapse, and otherwise 0. A step of
-   * the clock and a suspension of the host look alike.
+   * The lease also lapses when the wall clock jumps ahead, because the client cannot tell a step of that clock from a
+   * suspension of the host. This is the size of the jump if it was the main cause of the last lapse, and otherwise 0.
    */
   get clockJumpMs(): number {
     const isNewLapse = this.#wasValid && !this.isValid;
@@ -143,12 +160,18 @@ export class ClientLease {
     return this.#endedBy !== null;
   }
 
-  /** True if the cluster's timeouts now call for another TTL, and nothing depends on this lease. */
+  /**
+   * The default TTL follows the cluster's election timeout, but a lease keeps the TTL that it was granted with. This is
+   * true if the two now differ, and no claim or key depends on this lease.
+   */
   get shouldBeReplaced(): boolean {
     return this.#ttlMs !== this.#ttl.ms && this.claims.begun === this.claims.gone && !this.#mayHaveKeys;
   }
 
-  /** Whether the clock alone proves that the lease has lasted until now. */
+  /**
+   * Whether the clock alone proves that the lease has lasted until now. With `presence` it never does, because the
+   * cluster may end such a lease before its TTL is over.
+   */
   get isCertain(): boolean {
     return this.isValid && !this.#hasPresence;
   }
@@ -172,10 +195,16 @@ export class ClientLease {
   }
 
   /**
-   * Executes a command that names this lease. Each attempt names the latest version: after a rollback, commands
-   * with an older one would be executed, and raise the cluster's count until nothing seems to be lost. A result's
-   * version is noted before the session sends the next command, whose floor would let it pass over the commands
-   * that a rollback has undone.
+   * Executes a command that names this lease.
+   *
+   * The lease's version counts the commands that have changed its claims or keys. A command carries the version that
+   * the client knows, and the cluster refuses it if its own is lower, which means that its data was rolled back. Two
+   * rules keep a rollback from going unnoticed:
+   *
+   * - Each attempt carries the latest version. A cluster that was rolled back would execute commands with an older one,
+   *   and they would raise its version until nothing seemed to be lost.
+   * - A result's version is noted before the session sends the next command. That command tells the cluster not to wait
+   *   for the answered ones (its floor), so the session would not notice that a rollback has undone them.
    * @throws GraftError LEASE_EXPIRED; the error with which the request for the lease failed
    */
   async execute(command: (lease: LeaseRef) => ExtendedCommand, options: CommandOptions): Promise<Result> {
@@ -195,8 +224,9 @@ export class ClientLease {
       return await this.#store.execute(latest(), name, signal, { hooks: { order, update, onResult } });
     } catch (error) {
       if (signal?.aborted && error === signal.reason) throw error;
-      // Delayed requests may still bring the lease and its claims into a new namespace of that name,
-      // without the refused release.
+      // When the namespace is deleted, the release of a lock is refused with UNKNOWN_NAMESPACE. If a namespace of that
+      // name is then created, delayed requests can still create this lease there and take the lock. Renewals would keep
+      // that lock for ever, so this error ends the lease too.
       if (hasCode(error, "LEASE_EXPIRED") || hasCode(error, "UNKNOWN_NAMESPACE"))
         this.end(endShownBy(error) ?? "ended");
       if (!hasCode(error, "UNCERTAIN")) await this.#granted.catch((cause) => Promise.reject(causeOf(error, cause)));
@@ -210,7 +240,10 @@ export class ClientLease {
     return result;
   }
 
-  /** With `presence`, the cluster may end the lease as soon as the connection has ended. */
+  /**
+   * Called when NATS disconnects, if the lease has `presence`. The cluster may end such a lease at once, so treat it as
+   * invalid until it is renewed.
+   */
   disconnected(): void {
     this.#disconnectedMs = this.#clock.nowMs();
     this.#renewed = NEVER;
@@ -228,8 +261,9 @@ export class ClientLease {
   }
 
   /**
-   * The TTL is chosen when the request is first sent, because the session's registration has brought the cluster's
-   * timeouts by then. It must not change after that, because any copy of the request may be the one that is executed.
+   * Asks the cluster for the lease. The default TTL depends on the cluster's timeouts, which the client learns when its
+   * session is registered. So the TTL is chosen only when the request is first sent. Retries keep that TTL, because any
+   * copy of the request may be the one that is executed.
    */
   async #request(request: LeaseRequest): Promise<void> {
     const sent = this.#now();
@@ -245,10 +279,12 @@ export class ClientLease {
       this.#acknowledged(sent);
       this.#renewAt(sent.nowMs + this.#ttlMs / RENEWALS_PER_TTL);
     } catch (error) {
-      // Otherwise a claim that followed the request could keep others waiting for a whole TTL.
+      // The cluster may have granted the lease, and a lock to a claim that followed the request. Nobody would use that
+      // lock, and others would wait a whole TTL for it. So revoke the lease.
       if (hasCode(error, "UNCERTAIN")) this.#store.execute({ revokeLease: { id: this.id } }).catch(() => undefined);
-      // If the TTL yields, the commands that have followed fail with LEASE_EXPIRED, so their
-      // callers ask for the next lease.
+      // The cluster may have refused a default TTL that exceeds the operator's limit. `yieldsTo` then lowers the
+      // default to that limit, and the refusal is not passed on. The commands that followed the request fail with
+      // LEASE_EXPIRED instead, so their callers ask for a new lease, which gets the lower TTL.
       const hasYielded = this.#ttl.yieldsTo(error);
       this.end();
       if (!hasYielded) throw error;
@@ -267,7 +303,9 @@ export class ClientLease {
       const renewLease = { lease: { id: this.id, version: this.#version } };
       this.#store.query({ renewLease }, { timeoutMs: this.#ttlMs }).then(
         ({ claimCount }) => {
-          // A delayed command can hide a rollback from the version, but not the claims that have come back.
+          // A rollback can bring back claims that the client has released. The lease's version normally reveals that,
+          // but a delayed command may have raised it again. So also check whether the cluster has more claims than the
+          // client can still have.
           if (claimCount > this.claims.begun - gone) this.end("rolledBack");
           else this.#acknowledged(sent);
         },
@@ -293,8 +331,9 @@ export class ClientLease {
   }
 
   /**
-   * Notifies the listeners of a lapse: at once, or after the socket has been read if an answer
-   * there could still undo it.
+   * Notifies the listeners if the validity has changed. If the lease has lapsed while a renewal is unanswered, the
+   * answer may be waiting in the socket, and would undo the lapse. The notification then waits until the socket has
+   * been read.
    */
   checkValidity(): void {
     const mayBeRenewed = this.#wasValid && this.lacksAnswer;
@@ -344,7 +383,11 @@ function endShownBy(error: unknown): LossReason | null {
   return reason === "evicted" || reason === "rolledBack" ? reason : "ended";
 }
 
-/** Chooses the error that says more: that of a command which was not executed, or that of the request for its lease. */
+/**
+ * When the request for a lease fails, the commands that followed it fail too. The request's error usually names the
+ * real cause, so it is preferred. The command keeps its own error if the request's is UNCERTAIN, because the command
+ * was surely not executed, or if only the request's is temporary.
+ */
 function causeOf(ofCommand: unknown, ofGrant: unknown): unknown {
   if (hasCode(ofGrant, "UNCERTAIN")) return ofCommand;
   return isTemporary(ofGrant) && !isTemporary(ofCommand) ? ofCommand : ofGrant;
