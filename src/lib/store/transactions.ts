@@ -14,12 +14,15 @@ import {
   type Write,
 } from "../wire/store-codec.ts";
 import type { ByteString } from "./keys/bytes.ts";
-import { type Expectation, VALUE_BYTES_MAX } from "./keys/format.ts";
+import { type Expectation, type KvItem, VALUE_BYTES_MAX } from "./keys/format.ts";
 import { isMet, storedBytes } from "./keys/state-machine.ts";
 import type { StoredLease } from "./leases.ts";
 import { KEY_TTL_MS_MAX } from "./limits.ts";
 import { checkedNameBytes, checkLimit, checkRange, checkSize, invalid, lockLostRefusal } from "./refusal.ts";
 import type { KeyWrite, StoreState } from "./state.ts";
+
+/** What the written keys hold before a transaction. The values are views, which its first write invalidates. */
+type StoredItems = ReadonlyMap<ByteString, Omit<KvItem, "key"> | null>;
 
 export function transact(
   state: StoreState,
@@ -36,10 +39,12 @@ export function transact(
   const conditions = transaction.conditions.map(
     (each) => [checkedNameBytes("key", each.key), expectationOf(each)] as const,
   );
-  const previous = writes.map(({ key }) => keys.get(key)?.revision ?? 0);
-  if (!conditions.every(([key, expectation]) => isMet(expectation, keys.get(key))))
+  // The result, the quota and often a condition all need the old value of a written key, so it is searched for once.
+  const stored: StoredItems = new Map(writes.map(({ key }) => [key, keys.get(key)]));
+  const previous = writes.map(({ key }) => stored.get(key)?.revision ?? 0);
+  if (!conditions.every(([key, expectation]) => isMet(expectation, stored.get(key) ?? keys.get(key))))
     return { transaction: { done: false, revision, previous } };
-  checkGrowth(state, writes, lease);
+  checkGrowth(state, writes, stored, lease);
   state.write(writes, revision, rule);
   if (lease !== null) lease.version += 1;
   const keptLease =
@@ -78,13 +83,17 @@ function expectationOf({ kind, revision, value }: Decoded<Condition>): Expectati
   throw invalid("condition kind", kind, "ABSENT, REVISION, VALUE");
 }
 
-function checkGrowth(state: StoreState, writes: readonly KeyWrite[], lease: StoredLease | null): void {
-  const { keys, limits } = state;
+function checkGrowth(
+  state: StoreState,
+  writes: readonly KeyWrite[],
+  stored: StoredItems,
+  lease: StoredLease | null,
+): void {
   const growth = writes.reduce(
-    (sum, { key, value }) => sum + storedBytes(key, value) - storedBytes(key, keys.get(key)?.value),
+    (sum, { key, value }) => sum + storedBytes(key, value) - storedBytes(key, stored.get(key)?.value),
     0,
   );
   state.checkGrowth(growth);
   const added = writes.filter((write) => write.lease !== null && !write.lease.keys.has(write.key)).length;
-  if (lease !== null && added > 0) checkLimit(limits, "ephemeralKeys", lease.keys.size + added);
+  if (lease !== null && added > 0) checkLimit(state.limits, "ephemeralKeys", lease.keys.size + added);
 }

@@ -61,9 +61,11 @@ export class SchedulePeers extends ReplicaRoster {
   /** Returns the keys of the other clients that run this schedule. */
   of(name: string): string[] {
     const hash = crc32(name);
-    return [...this.#filters.values()].flatMap(({ key, value }) => {
+    const keys: string[] = [];
+    for (const { key, value } of this.#filters.values()) {
       const [byte, mask] = placeOf(hash, value);
-      return key !== this.#key && (value[byte] ?? 0) & mask ? key : [];
-    });
+      if (key !== this.#key && (value[byte] ?? 0) & mask) keys.push(key);
+    }
+    return keys;
   }
 }
