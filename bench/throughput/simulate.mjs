@@ -1,5 +1,5 @@
 // Measures the CPU time of one seed of `simulate`, for the corrected examples/simulated-payments.js. Disks are
-// simulated, so nothing syncs.
+// simulated, so nothing syncs. It prints one line of JSON.
 //   node bench/throughput/simulate.mjs
 import { simulate } from "../../dist/lab.js";
 import payments from "../../examples/simulated-payments.js";
@@ -19,5 +19,5 @@ await simulate(measured, { seeds: WARM_UP_RUNS + RUNS });
 
 const runsMs = marksMs.slice(1).map((ms, at) => Math.round(ms - marksMs[at]));
 const sorted = runsMs.slice(WARM_UP_RUNS, WARM_UP_RUNS + RUNS).sort((a, b) => a - b);
-const [p50, p99] = [0.5, 0.99].map((share) => sorted[Math.ceil(share * RUNS) - 1]);
-process.stdout.write(`CPU time of a seed: n ${RUNS}, p50 ${p50} ms, p99 ${p99} ms; the first took ${runsMs[0]} ms\n`);
+const [p50Ms, p99Ms] = [0.5, 0.99].map((share) => sorted[Math.ceil(share * RUNS) - 1]);
+process.stdout.write(`${JSON.stringify({ n: RUNS, p50Ms, p99Ms, firstMs: runsMs[0] })}\n`);

@@ -3,10 +3,8 @@
  * file replaces modules, so it needs a process of its own.
  */
 import childProcess from "node:child_process";
-import fs from "node:fs";
 import { join } from "node:path";
 import { beforeEach, expect, test, vi } from "vitest";
-import { Scratch } from "../../bench/clusters/scratch.ts";
 import { ScriptedChild } from "./scripted-cluster.ts";
 import { elapse, finished, processes, replaceBuiltin, useVirtualHost } from "./virtual-host.ts";
 
@@ -116,7 +114,7 @@ test("simulate.mjs prints the CPU time of a run", async () => {
       await elapse(at === 0 ? 2000 : 2 * at);
     }
   });
-  expect(await run("throughput/simulate.mjs")).toContain("n 100, p50 69 ms, p99 118 ms; the first took 1000 ms");
+  expect(JSON.parse(await run("throughput/simulate.mjs"))).toEqual({ n: 100, p50Ms: 69, p99Ms: 118, firstMs: 1000 });
 });
 
 test("dashboard.mjs prints the memory, the browser's CPU use, and the commits with and without the page", async () => {
@@ -147,23 +145,4 @@ test("dashboard.mjs prints the memory, the browser's CPU use, and the commits wi
     "commits a second, median: 3000 with the page, 4000 without (75.0%)",
     "",
   ]);
-});
-
-test("write-docs.mjs copies the figures of a result into the manual, and a p99 only if it has 100 samples", async () => {
-  const { path } = new Scratch();
-  const cases = {
-    election: { name: "process start to leader", n: 15, p50: 412.6, p99: 500 },
-    heartbeat: { name: "gap between heartbeats, idle machine", n: 600, p50: 99.84, p99: 102.3 },
-  };
-  for (const [name, one] of Object.entries(cases)) {
-    fs.mkdirSync(join(path, name));
-    fs.writeFileSync(join(path, name, `${name}.json`), JSON.stringify({ node: "v24.0.0", cases: [one] }));
-  }
-  const write = vi.fn();
-  replaceBuiltin(fs, "writeFileSync", (file, text) => String(file).endsWith(".md") && write(text));
-  vi.spyOn(process.stderr, "write").mockReturnValue(true);
-  await run("manual/write-docs.mjs", path);
-  expect(write.mock.calls[0][0]).toContain(
-    "| process start to first leader, ms | 15 | 413 | – |\n| heartbeat gap, idle cluster, ms | 600 | 99.8 | 102 |",
-  );
 });

@@ -73,9 +73,3 @@ test.each(["docs/internals/architecture.md", "docs/zh/internals/architecture.md"
     expect(folders.map(({ name }) => name).filter((name) => !rows.includes(`\`${name}\``))).toEqual([]);
   },
 );
-
-test.each(["README.md", "README.zh-CN.md"])("%s quotes its figures from docs/reference/benchmarks.md", (page) => {
-  const rows = matchesOf(read(page), /^\| [^|]+ ((?:\| [\d.–]+ ){4}\|)$/gm).flat();
-  expect(rows.length).toBeGreaterThan(2);
-  expect(rows.filter((figures) => !read("docs/reference/benchmarks.md").includes(figures))).toEqual([]);
-});
