@@ -91,8 +91,6 @@ export interface BenchRequest {
   readonly out: string | null;
   /** The JSON file of an earlier run to compare with. */
   readonly against: string | null;
-  /** The command fails unless each row whose name contains this text is as good as in that run. */
-  readonly failIfWorse: string | null;
   /** The folder for CPU profiles. */
   readonly cpuProf: string | null;
 }
@@ -138,10 +136,9 @@ export function benchRequestOf(name: string, bench: BenchDefaults, typed: Readon
     throw usageError(benchText("usage.notSimulated", { option: liveOnly }));
   if (given.has("sites") && options.broker !== "embedded") throw usageError(benchText("usage.sitesEmbedded"));
   if (given.has("peers") && name !== "deployed" && name !== "scale") refuseBesidePeers(given, options);
-  const failIfWorse = given.get("fail-if-worse") ?? null;
-  if (failIfWorse !== null && !given.has("against")) throw usageError(benchText("usage.needsAgainst"));
+  if (given.has("fail-if-worse") && !given.has("against")) throw usageError(benchText("usage.needsAgainst"));
   const path = (flag: string): string | null => optionalFlag(given, flag, fileName);
-  return { name, options, out: path("out"), against: path("against"), failIfWorse, cpuProf: path("cpu-prof") };
+  return { name, options, out: path("out"), against: path("against"), cpuProf: path("cpu-prof") };
 }
 
 /** Returns a parser for values that are separated by commas. It drops repetitions. */

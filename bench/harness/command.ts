@@ -37,6 +37,8 @@ export type Benches = Readonly<Partial<Record<BenchName, Bench>>>;
 
 export interface BenchTask extends BenchRequest {
   readonly bench: Bench;
+  /** The command fails unless each row whose name contains one of these texts is as good as in the earlier run. */
+  readonly failIfWorse: readonly string[];
 }
 
 type BenchSyntax = Required<
@@ -59,10 +61,10 @@ export function benchSyntax(benches: Benches, others: readonly BenchName[] = [])
       rtt: benchText("help.rtt"),
     },
     takenBy: { ...OWNERS, case: names.filter((name) => benches[name]?.cases.length !== 0) },
-    settingsOf({ command, operands, given, badArguments }) {
+    settingsOf({ command, operands, given, every, badArguments }) {
       const bench = benches[command as BenchName];
       if (bench === undefined || operands.length > 0) throw badArguments();
-      return { ...benchRequestOf(command, bench, given.typed), bench };
+      return { ...benchRequestOf(command, bench, given.typed), bench, failIfWorse: every("fail-if-worse") };
     },
   };
 }
@@ -100,9 +102,9 @@ export async function measureAndReport(
   const advice = result.cases.length === 0 ? null : timingAdvice(output.translate, options);
   if (advice !== null) prose.write(`\n${advice}\n`);
   if (error !== null) throw error;
-  const check = hasBaseline && failIfWorse !== null ? checkRows(output.translate, failIfWorse, result, earlier) : null;
-  if (check !== null) (check.hasPassed ? prose : run.stderr).write(`\n${check.text}\n`);
-  return isWritten && check?.hasPassed !== false && result.failed === undefined ? 0 : 1;
+  const checks = hasBaseline ? failIfWorse.map((part) => checkRows(output.translate, part, result, earlier)) : [];
+  for (const { hasPassed, text } of checks) (hasPassed ? prose : run.stderr).write(`\n${text}\n`);
+  return isWritten && checks.every(({ hasPassed }) => hasPassed) && result.failed === undefined ? 0 : 1;
 }
 
 /** An error ends the run, but the results measured before it are kept. */

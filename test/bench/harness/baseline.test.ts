@@ -110,6 +110,15 @@ describe("--fail-if-worse", () => {
     expect([code, code === 0 ? out : err]).toEqual([expected, expect.stringContaining(text)]);
   });
 
+  test.each([
+    ["pause", "crash", 1],
+    ["crash", "pause", 1],
+    ["crash", "puts", 0],
+  ])("given for %j and for %j, it checks both, and exits with %i", async (first, second, code) => {
+    await writeBaseline({}, [], rows(1));
+    expect((await check(first, rows(4), "--fail-if-worse", second)).code).toBe(code);
+  });
+
   test("fails with --json too, and still prints the JSON and writes the files", async () => {
     await writeBaseline();
     const { code, out } = await check("wait", waits(4), "--json", "--out", join(folder, "now"));
