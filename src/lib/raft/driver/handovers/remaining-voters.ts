@@ -109,10 +109,14 @@ export class RemainingVoters {
     return progress !== undefined && isDown(state, progress, clock.nowMs());
   }
 
+  /**
+   * When a follower has stored the term, it first acknowledges the heartbeats that have piled up meanwhile. The oldest
+   * ones do not show that it was up after the election, so it keeps its time until it has acknowledged a recent one.
+   */
   #mayBeStoringTerm(id: NodeId): boolean {
     const { state, clock } = this.#deps;
     const progress = this.#leader.progress.get(id);
-    if (progress === undefined || contactOf(progress).hasAnswered) return false;
+    if (progress === undefined || contactOf(progress).silentSinceMs > progress.createdMs) return false;
     const nowMs = clock.nowMs();
     return silentMs(progress, nowMs) <= downAfterMs(state) + FIRST_ANSWER_MS + 2 * ownSyncMs(state, nowMs);
   }
