@@ -78,7 +78,7 @@ test("the stack of a STATE_DIVERGED error points to the calling test, even if a 
   const error = await cluster.waitForSync(PATIENT).catch((thrown) => thrown);
   expect(error).toMatchObject({ code: "STATE_DIVERGED", message: expect.stringContaining("machine.mjs:4:") });
   expect(error.stack).not.toMatch(/^\s*at .*machine\.mjs/m);
-  expect(error.stack).toMatch(/^\s*at .*debugging\.live\.test/m);
+  expect(error.stack).toMatch(/^\s*at .*debugging\.live\.release\.test/m);
 });
 
 test("a typed state machine accepts its first command although a member crashed right after the cluster started", async () => {
