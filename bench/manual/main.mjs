@@ -39,8 +39,8 @@ function outputOf(program, ...args) {
 const versionOf = (program) => /\d+\.\d+\.\d+/.exec(outputOf(program, "--version"))[0];
 
 /**
- * Builds the current servers, and returns what is measured where. A benchmark would only skip a peer that is missing,
- * so this also fails at once if one is.
+ * Builds the current servers, and returns what is measured where. A benchmark would only skip a peer whose server
+ * is missing, so this also fails at once if one is.
  * @type {() => import("./pages.mjs").Origin}
  */
 function prepare() {

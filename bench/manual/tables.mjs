@@ -343,7 +343,7 @@ export const TABLES = {
     ],
   },
   seed: {
-    head: ["measure | n | p50 | p99 | the first run", "指标 | n | p50 | p99 | 第一次运行"],
-    rows: [row(["CPU time, ms", "CPU 时间（毫秒）"], "seed", printed(0, "n", "p50Ms", "p99Ms", "firstMs"))],
+    head: ["measure | n | p50 | p99", "指标 | n | p50 | p99"],
+    rows: [row(["CPU time, ms", "CPU 时间（毫秒）"], "seed", printed(0, "n", "p50Ms", "p99Ms"))],
   },
 };

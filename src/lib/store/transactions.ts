@@ -39,7 +39,7 @@ export function transact(
   const conditions = transaction.conditions.map(
     (each) => [checkedNameBytes("key", each.key), expectationOf(each)] as const,
   );
-  // The result, the quota and often a condition all need the old value of a written key, so it is searched for once.
+  // The result, the quota and often a condition all need the old value of a written key, so they share what is found.
   const stored: StoredItems = new Map(writes.map(({ key }) => [key, keys.get(key)]));
   const previous = writes.map(({ key }) => stored.get(key)?.revision ?? 0);
   if (!conditions.every(([key, expectation]) => isMet(expectation, stored.get(key) ?? keys.get(key))))
