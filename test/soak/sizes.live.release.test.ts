@@ -6,5 +6,7 @@ test.each([
   ["soak", 30],
 ])("in the Vitest mode %s, kill-nine.live.release.test.ts kills the cluster's process %d times", (mode, kills) => {
   const args = ["node_modules/vitest/vitest.mjs", "list", "--mode", mode, "test/long/kill-nine.live.release.test.ts"];
-  expect(execFileSync(process.execPath, args, { encoding: "utf8" })).toContain(`in ${kills} kills`);
+  // In the release tier that file may have passed already, and Vitest would then leave it out.
+  const env = { ...process.env, GRAFT_PASSED: undefined };
+  expect(execFileSync(process.execPath, args, { encoding: "utf8", env })).toContain(`in ${kills} kills`);
 });
