@@ -69,16 +69,18 @@ export function runGuarded(
     // After a loss the last deadline stands, so that the program keeps what is left of its grace period.
     if (!grant.lost.aborted) send({ type: "deadline", deadline: deadlineOf(() => remainingMsOf(grant), ttlMs) });
   };
-  const env = { ...programEnvironment(grant), ...settings.variables };
-  send({ type: "run", program: { argv, graceMs, env, descriptors: INHERITED_DESCRIPTORS } });
-  sendDeadline();
-  const timer = setInterval(sendDeadline, ttlMs / DEADLINES_PER_TTL);
-  const stopWatching = onAbort(grant.lost, () => send({ type: "lost" }));
+  // On a busy host the program may be running before this process gets to its next line. A Ctrl-Z without a listener
+  // would then suspend this process while the program runs on, so the relay begins first.
   const stopRelaying = relaySignals(thisProcess, {
     forward: (signal) => send({ type: "signal", signal }),
     onIgnoredSuspend: () =>
       run.printError(lockTranslator(run.language)("notSuspended", { program: printable(argv[0] ?? "") })),
   });
+  const env = { ...programEnvironment(grant), ...settings.variables };
+  send({ type: "run", program: { argv, graceMs, env, descriptors: INHERITED_DESCRIPTORS } });
+  sendDeadline();
+  const timer = setInterval(sendDeadline, ttlMs / DEADLINES_PER_TTL);
+  const stopWatching = onAbort(grant.lost, () => send({ type: "lost" }));
   const releases = [stopRelaying];
   if (settings.stop) releases.push(onAbort(settings.stop, () => send({ type: "lost" })));
 
