@@ -11,6 +11,7 @@ import type { ServerState } from "../../../../src/lib/raft/core/state.ts";
 import type { NodeId, Term, Timing } from "../../../../src/lib/raft/core/types.ts";
 import { Sessions } from "../../../../src/lib/raft/driver/apply/sessions.ts";
 import type { Driver } from "../../../../src/lib/raft/driver/driver.ts";
+import type { LeaderWork } from "../../../../src/lib/raft/driver/driver-deps.ts";
 import { latestChunks } from "../../../../src/lib/raft/driver/snapshots/snapshot-manager.ts";
 import type { Logger } from "../../../../src/lib/raft/ports/log.ts";
 import { Store } from "../../../../src/lib/store/store.ts";
@@ -40,6 +41,8 @@ export interface NetworkOptions {
   readonly size: number;
   /** The delay after which a frame arrives, or Infinity to lose it. Without this option, frames wait for `flush`. */
   readonly delayMs?: number | ((frame: InFlight) => number);
+  /** The application's `lead()` work. With it, a transfer takes the same steps as on a real node. */
+  readonly work?: LeaderWork;
   /** The number of entries between snapshots. By default no snapshots are taken. */
   readonly snapshotEvery?: number;
   /** The size of the snapshot chunks that the state machine produces. */
@@ -98,6 +101,7 @@ export class NetworkRig {
       clock: this.clock,
       log: { ...QUIET, ...this.#options.log },
       observer: {
+        work: this.#options.work,
         onLease: () => undefined,
         onAnnounce: ({ to }) => void (to.role === "leader" && this.led.push({ id, term: to.term })),
         onStopped: (error) => stopped.push(error),

@@ -13,8 +13,8 @@ const HUNG = 1e9;
  * Starts a cluster with one node for each element of `syncMs`, the duration of that node's disk syncs. A test may
  * change the array later.
  */
-async function cluster(syncMs: (number | (() => number))[], { delayMs = 2, priorities = [0] } = {}) {
-  const rig = new NetworkRig({ size: syncMs.length, delayMs, timing: DEFAULT_TIMING });
+async function cluster(syncMs: (number | (() => number))[], { delayMs = 2, priorities = [0], work = undefined } = {}) {
+  const rig = new NetworkRig({ size: syncMs.length, delayMs, timing: DEFAULT_TIMING, work });
   const { clock } = rig;
   const nodes: Instance[] = [];
   for (const at of syncMs.keys()) {
@@ -230,6 +230,17 @@ describe("a leader with a fast disk, under load,", () => {
     load(1_100);
     expect([load(1_000).writes.length, leaders()]).toEqual([10, ["n1"]]);
     await expect(done).rejects.toMatchObject({ code: "TIMED_OUT", values: { timeoutMs: 1_000 } });
+  });
+
+  test("refuses at once a target whose single sync outlasts that timeout, and goes on writing", async () => {
+    const work = { drainMs: 0, isRunning: () => false, isAwaited: () => false, setDraining: () => {} };
+    const { syncMs, load, nodes } = await running(3, { work });
+    syncMs[2] = 5_000;
+    load(6_000);
+    const done = nodes[0].driver.transferLeadership("n3");
+    const refusal = expect(done).rejects.toMatchObject({ code: "TIMED_OUT", values: { timeoutMs: 1_000 } });
+    expect(load(500).writes).toHaveLength(5);
+    await refusal;
   });
 
   test("hands over to a target whose disk recovers just after the majority has", async () => {
