@@ -193,8 +193,14 @@ const growthRow = (size, type, chinese) =>
     ...fieldsOf(`lost leases, ${size} ${type}`, "rate"),
   ]);
 
-/** @type {(label: Text | string, run: Run) => Row} */
-const memoryRow = (label, run) => row(label, run, printed(0, "limitMib", "keys", "storeMib", "peakMib"));
+/**
+ * The filling also ends at the quota. Such a run does not show how much fits into the memory, so it has no figures.
+ * @type {(label: Text | string, run: Run) => Row}
+ */
+function memoryRow(label, run) {
+  const cellOf = (field) => (lines) => lines.find(({ refusedBy }) => refusedBy === "memory")?.[field];
+  return row(label, run, ["limitMib", "keys", "storeMib", "peakMib"].map(cellOf));
+}
 
 /** @type {(label: Text, run: Run) => Row} */
 const typedRow = (label, run) => row(label, run, printed(0, "n", "p50Ms", "p99Ms", "cpuPerCommandMs", "restartCpuMs"));

@@ -1,8 +1,11 @@
 /** `npm run bench:manual`: which results count as measured, and how they reach the manual. */
+import childProcess from "node:child_process";
+import { EventEmitter } from "node:events";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
-import { beforeEach, describe, expect, test } from "vitest";
+import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { renderTable } from "../../bench/manual/pages.mjs";
 import { isMeasured, measure, RUNS } from "../../bench/manual/runs.mjs";
 import { TABLES } from "../../bench/manual/tables.mjs";
@@ -49,6 +52,14 @@ describe("a table", () => {
     expect(() => renderTable(folder, oneRowOf("neighbours"), 0)).toThrow('lack a figure for the row "600 large gets"');
   });
 
+  test("of the memory is refused if the quota has ended the filling", () => {
+    const figures = { limitMib: 512, keys: 1000, storeMib: 400, peakMib: 420 };
+    store("memory-small", "output.txt", JSON.stringify({ ...figures, refusedBy: "storeBytes" }));
+    expect(() => renderTable(folder, oneRowOf("memory"), 0)).toThrow("lack a figure");
+    writeFileSync(join(folder, "memory-small/output.txt"), JSON.stringify({ ...figures, refusedBy: "memory" }));
+    expect(renderTable(folder, oneRowOf("memory"), 0)).toContain("| 100 B | 512 | 1000 | 400 | 420 |");
+  });
+
   test("has the figures that a script has printed", () => {
     const lateMs = { n: 10_000, p50: 1500, p99: 2700, max: 2800 };
     store(
@@ -77,6 +88,24 @@ describe("a run", () => {
     expect(await measureScript('console.log("whole");')).toBe(true);
     expect(isMeasured(folder, "trial")).toBe(true);
     expect(readFileSync(join(folder, "trial/output.txt"), "utf8")).toBe("whole\n");
+  });
+
+  test.each([
+    [true, false],
+    [false, true],
+  ])("of a benchmark that exits with 0 and has interrupted: %s counts as measured: %s", async (interrupted, counts) => {
+    const spawn = vi.spyOn(childProcess, "spawn").mockImplementation((_program, args) => {
+      writeFileSync(join(args.at(-1), "degraded.json"), JSON.stringify({ interrupted }));
+      const child = new EventEmitter();
+      queueMicrotask(() => child.emit("exit", 0));
+      return child as never;
+    });
+    syncBuiltinESMExports();
+    onTestFinished(() => {
+      spawn.mockRestore();
+      syncBuiltinESMExports();
+    });
+    expect([await measure(folder, "degraded"), isMeasured(folder, "degraded")]).toEqual([counts, counts]);
   });
 });
 
