@@ -19,6 +19,7 @@ export const RELEASES = {
   "0.15.0": "07f70c7e568734c20f9c2f3fd278af84d777811c",
   "0.16.0": "370f0c7b9be64a964c02dbc382a902e3a36c6a68",
   "0.17.0": "7ac8ff16edfec69849166b44cbb4c34198caf8e7",
+  "0.18.0": "daf7e013de8b1ccfe2b2355fcd3517d4eaa0859e",
 };
 
 export const LATEST_RELEASE = Object.keys(RELEASES).at(-1);
