@@ -65,8 +65,7 @@ export interface MachineClient<Definition extends MachineDefinition> {
   /**
    * Each method yields the current result of its query, and then each different result. A slow consumer skips to the
    * newest. The iteration waits while the cluster cannot be reached, and ends with `signal` or with the client. It
-   * throws what the query throws, LIMIT_EXCEEDED at the limit `watchers`, and FEATURE_NOT_ENABLED if the leader's
-   * release has no live queries.
+   * throws what the query throws, and LIMIT_EXCEEDED at the limit `watchers`.
    * @example
    * const stock = graft.machine<typeof definition>();
    * for await (const left of stock.watch.left("tea", { signal })) console.log(left);

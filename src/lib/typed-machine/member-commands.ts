@@ -6,8 +6,9 @@
  * ones. Outside a rollout there are no extras. Every node keeps the last record, also on disk. A new leader goes by it
  * for each member that has not answered, and passes it on, for as long as that member stays down.
  *
- * A leader has no record if its folder comes from the previous release. It then goes by the common commands that its
- * followers repeat. If they know none either, a member that is down is taken to have those of the others.
+ * A folder of 0.17 or older holds no record, and its node may lead before it has heard one. It then goes by the common
+ * commands that its followers repeat. If they know none either, a member that is down is taken to have those of the
+ * others.
  */
 import type { GraftError } from "../errors.ts";
 import type { FollowerStatus, Heartbeat, Message } from "../raft/core/message.ts";

@@ -7,7 +7,6 @@
  * - A result counts for the version that had arrived when its query was sent. So no change is missed.
  * - A query is linearizable, and is sent after the previous result has arrived. So results never go back in time.
  */
-import { GraftError, isGraftError } from "../../errors.ts";
 import { linkSignals } from "../../platform/signals.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { resultDigest } from "../../wire/client-codec.ts";
@@ -33,7 +32,6 @@ interface Answer {
 export class LiveQueries {
   readonly #client: ProposalClient;
   readonly #context: ClientContext;
-  readonly #activity: SessionActivity;
   readonly #pace: RoundPace;
   /** A first result waits for no pause, so it has rounds of its own. */
   readonly #firstRounds: QueryRounds<Answer>;
@@ -49,7 +47,6 @@ export class LiveQueries {
     const { clock, closing } = context;
     this.#client = client;
     this.#context = context;
-    this.#activity = activity;
     this.#pace = new RoundPace(clock, activity, closing);
     const send = (question: Question, signal: AbortSignal): Promise<Answer> => this.#send(question, signal);
     this.#firstRounds = new QueryRounds({ clock, send, pace: (sendRound) => sendRound() });
@@ -115,7 +112,7 @@ export class LiveQueries {
     } catch (error) {
       if (abandoned.aborted) return;
       this.#wasRefused = hasCode(error, "LIMIT_EXCEEDED");
-      throw isUnknownQuery(error) ? leaderTooOld(this.#activity.leader) : error;
+      throw error;
     }
   }
 
@@ -126,21 +123,8 @@ export class LiveQueries {
     const { result, index } = await this.#client.query(query, "linearizable", { signal }, knownDigest);
     this.#pace.noteRead(clock.nowMs() - sentAtMs);
     if (index > notice.index) this.#pace.noteLogAhead();
-    const digest = knownDigest !== undefined && result.length === 0 ? knownDigest : resultDigest(result);
-    // A leader of the previous release ignores the digest, and sends an unchanged result too.
-    const isKnown = knownDigest !== undefined && Buffer.compare(digest, knownDigest) === 0;
-    return { version: notice.version, digest, result: isKnown ? null : result };
+    const { version } = notice;
+    if (knownDigest !== undefined && result.length === 0) return { version, digest: knownDigest, result: null };
+    return { version, digest: resultDigest(result), result };
   }
-}
-
-/** This is how a leader of the previous release refuses `ObserveMachine`. */
-const isUnknownQuery = (error: unknown): boolean =>
-  isGraftError(error) && error.code === "INVALID_OPTION" && error.values.option === "query";
-
-function leaderTooOld(leader: string | null): GraftError {
-  const reason = `the leader${leader === null ? "" : ` ${leader}`} runs a release without live queries`;
-  return new GraftError("FEATURE_NOT_ENABLED", `${reason}: upgrade all nodes`, {
-    reason,
-    nodes: leader ?? "the leader",
-  });
 }

@@ -19,16 +19,12 @@ export class SessionActivity {
   queuedBytes = 0;
   /** Is called when the client has left the cluster with the id `from` for the one that replaces it. */
   onClusterChange: (from: string, to: string) => void = () => {};
+  /** The node that has last said that it serves clients. */
   #leader: string | null = null;
   #leaderChanges = 0;
 
   constructor(cluster: string, clock: Clock) {
     this.reachability = new Reachability(cluster, clock);
-  }
-
-  /** The node that has last said that it serves clients. */
-  get leader(): string | null {
-    return this.#leader;
   }
 
   /** A number that grows whenever the leader changes, or a request is sent again because no leader has answered. */

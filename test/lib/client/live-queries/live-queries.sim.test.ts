@@ -1,8 +1,6 @@
 /** What the consumer of a live query sees, and what its client sends. */
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { SessionClient } from "../../../../src/lib/client/session/session-client.ts";
-import { TermDuties } from "../../../../src/lib/node/server/coordinator/term-duties.ts";
-import { invalid } from "../../../../src/lib/store/refusal.ts";
 import { deferred, follow } from "../simulated.ts";
 import { consume, withHalls } from "./halls.ts";
 
@@ -303,21 +301,6 @@ describe("the end of an iteration", () => {
       const { retries } = client.stats();
       await sim.sleep(4000);
       expect(client.stats().retries).toEqual(retries);
-    }),
-  );
-
-  test(
-    "a leader of the previous release gives FEATURE_NOT_ENABLED, and the error names it",
-    withHalls(async (sim) => {
-      const { id } = await sim.leader();
-      vi.spyOn(TermDuties.prototype, "serve").mockImplementation(() => {
-        throw invalid("query", "unknown", "a StoreQuery");
-      });
-      await expect(sim.hall().watch.count().next()).rejects.toMatchObject({
-        code: "FEATURE_NOT_ENABLED",
-        message: expect.stringContaining(`the leader ${id} `),
-        values: { nodes: id },
-      });
     }),
   );
 });
