@@ -44,12 +44,6 @@ const clientInNodeCommand = (outputs) =>
     .filter((source) => /^src\/lib\/client\/graft\.ts$|node_modules\/(nats\/index\.js|protobufjs\/)$/.test(source))
     .map((source) => `graft node loads ${source} in its main thread.`);
 
-/** Only a typed state machine needs Immer. */
-const eagerImmer = (outputs) =>
-  sourcesLoadedBy(outputs, "dist/index.js", ["import-statement"])
-    .filter((source) => source.includes("node_modules/immer/"))
-    .map((source) => `dist/index.js loads ${source} without import().`);
-
 /** The metrics are formatted in the application's thread, when they are first requested. */
 const eagerPromClient = (outputs, entry, importKinds) =>
   sourcesLoadedBy(outputs, entry, importKinds)
@@ -90,7 +84,6 @@ export const bundleViolations = (outputs) => [
   ...labFilesIn(outputs, "dist/index.js", ["import-statement"]),
   ...nodeFilesInClient(outputs),
   ...clientInNodeCommand(outputs),
-  ...eagerImmer(outputs),
   ...eagerPromClient(outputs, "dist/index.js", ["import-statement"]),
   ...eagerPromClient(outputs, "dist/workers/raft-node.cjs", []),
   ...misplacedFiles(outputs),

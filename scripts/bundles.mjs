@@ -12,7 +12,7 @@ export const PACKAGE_ENTRIES = { index: "src/index.ts", client: "src/client.ts",
  * The packages of which dist/ holds a copy, because this file alters them, converts them for require() or builds them
  * for browsers. A user cannot update a copy, so package.json pins each of them, and SECURITY.md names them.
  */
-export const BUNDLED_PACKAGES = ["nats", "comlink", "immer", "string-width", "@exodus/bytes", "uplot"];
+export const BUNDLED_PACKAGES = ["nats", "comlink", "string-width", "@exodus/bytes", "uplot"];
 
 /** For the licence notices: how this file changes what the code of a package does. */
 export const ALTERATIONS = {
@@ -20,9 +20,6 @@ export const ALTERATIONS = {
     "its timers, clocks and Math.random are replaced, its test for ReadableStream always succeeds, and JetStream,\n" +
     "the services, typed subscriptions and the benchmark are left out",
   comlink: "its Math.random is replaced",
-  immer:
-    'process.env.NODE_ENV is replaced with "development", so its checks are always on, and a draft reports when\n' +
-    "another copy of Immer reads it",
   "string-width": "it is evaluated on its first call, and not when it is loaded",
 };
 
@@ -106,31 +103,6 @@ const realTimerPromises = {
     ),
 };
 
-const SHARED_SYMBOL = 'Symbol.for("immer-state")';
-const DRAFT_READ = "  get(state, prop) {\n";
-
-function replacedOnce(source, text, replacement) {
-  const parts = source.split(text);
-  if (parts.length !== 2) throw new Error(`Immer no longer has ${JSON.stringify(text)} in exactly one place`);
-  return parts.join(replacement);
-}
-
-/**
- * All copies of Immer find a draft's state under one symbol, but each version and each build reads that state in its
- * own way. So our copy gets a symbol of its own, and a draft reports who asks for the shared one. It still answers, as
- * it did for the commands in old logs. src/lib/store/machine/calls.ts handles the report.
- */
-const guardedDrafts = {
-  name: "guarded-drafts",
-  setup: (bundler) =>
-    bundler.onLoad({ filter: /node_modules[\\/]immer[\\/]dist[\\/]immer\.mjs$/ }, ({ path }) => {
-      const source = replacedOnce(readFileSync(path, "utf8"), SHARED_SYMBOL, 'Symbol("immer-state")');
-      const report = "if (prop === SHARED_STATE) { state.scope_.immer_.onForeignRead?.(); return state; }";
-      const guarded = replacedOnce(source, DRAFT_READ, `${DRAFT_READ}${report}`);
-      return { contents: `const SHARED_STATE = ${SHARED_SYMBOL};${guarded}` };
-    }),
-};
-
 /**
  * A command starts as a launcher that enables Node's compile cache (Node 22.8 and later) and then imports the
  * command. The import is dynamic because Node compiles static imports before it runs any code. Worker threads find
@@ -180,8 +152,6 @@ export const moduleOptions = (version, plugins = []) => ({
     // `nats` only tests whether ReadableStream exists, but reading the global makes Node load its web
     // streams in every thread.
     "globalThis.ReadableStream": "Object",
-    // Immer omits some checks in production. Nodes whose environments differ would then apply one command differently.
-    "process.env.NODE_ENV": '"development"',
   },
   // `nats` is a CommonJS module and loads Node's modules with require(). Any absolute path serves for those, whereas
   // import.meta.url is undefined in a program that bundles the package to CommonJS. The call goes through the default
@@ -190,7 +160,7 @@ export const moduleOptions = (version, plugins = []) => ({
     js: 'import __nodeModule from "node:module"; const require = __nodeModule.createRequire(process.execPath);',
   },
   inject: [join(PLATFORM, "bundled-globals.ts")],
-  plugins: [...plugins, withoutUnusedModules, ownRandomness, lazyStringWidth, realTimerPromises, guardedDrafts],
+  plugins: [...plugins, withoutUnusedModules, ownRandomness, lazyStringWidth, realTimerPromises],
   logLevel: "warning",
 });
 

@@ -203,7 +203,8 @@ function memoryRow(label, run) {
 }
 
 /** @type {(label: Text, run: Run) => Row} */
-const typedRow = (label, run) => row(label, run, printed(0, "n", "p50Ms", "p99Ms", "cpuPerCommandMs", "restartCpuMs"));
+const typedRow = (label, run) =>
+  row(label, run, printed(0, "n", "p50Ms", "p99Ms", "cpuPerCommandMs", "heapMib", "restartCpuMs"));
 
 /** @type {(label: Text | string, line: number) => Row} */
 const changeRow = (label, line) =>
@@ -314,13 +315,24 @@ export const TABLES = {
   },
   typed: {
     head: [
-      "command | n | p50 | p99 | CPU of a command | CPU of a restart",
-      "命令 | n | p50 | p99 | 每条命令的 CPU | 重启的 CPU",
+      "command | n | p50 | p99 | CPU of a command | heap | CPU of a restart",
+      "命令 | n | p50 | p99 | 每条命令的 CPU | 堆 | 重启的 CPU",
     ],
     rows: [
       typedRow(["adds to a counter", "给计数器加一"], "counter"),
-      typedRow(["changes one of 5,000 entries of a map", "修改映射中 5,000 项里的一项"], "map"),
-      typedRow(["pushes to a queue of 500 records, and shifts it", "向 500 条记录的队列加入一条、取出一条"], "queue"),
+      typedRow(["changes a record in a map of 1,000", "修改映射中的一条记录，共 1,000 条"], "map-small"),
+      typedRow(["changes a record in a map of 100,000", "修改映射中的一条记录，共 100,000 条"], "map-medium"),
+      typedRow(["changes a record in a map of 1,000,000", "修改映射中的一条记录，共 1,000,000 条"], "map-large"),
+      typedRow(["pushes and shifts in a queue of 1,000", "向队列加入一条、取出一条，共 1,000 条"], "queue-small"),
+      typedRow(["pushes and shifts in a queue of 100,000", "向队列加入一条、取出一条，共 100,000 条"], "queue-medium"),
+      typedRow(
+        ["pushes and shifts in a queue of 1,000,000", "向队列加入一条、取出一条，共 1,000,000 条"],
+        "queue-large",
+      ),
+      typedRow(
+        ["Redis: changes a record in a hash of 1,000,000", "Redis：修改哈希中的一条记录，共 1,000,000 条"],
+        "map-redis",
+      ),
     ],
   },
   change: {

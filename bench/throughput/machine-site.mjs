@@ -8,15 +8,18 @@ import { scratch, startNatsServer } from "./processes.mjs";
 
 /**
  * Starts nats-server. `dist` is the folder of the release, and `definition` the source of the argument of
- * `defineMachine`. In the result, `entry` is the URL of the release's library, and the processes in `children` end with
- * this one.
+ * `defineMachine`, which may use `imports`. In the result, `entry` is the URL of the release's library, and the
+ * processes in `children` end with this one.
  */
-export async function machineSite(dist, definition) {
+export async function machineSite(dist, definition, imports = "") {
   const { folder, children } = scratch("graft-typed-");
   const servers = await startNatsServer(children);
   const entry = pathToFileURL(resolve(dist, "index.js")).href;
   const module = join(folder, "machine.mjs");
-  writeFileSync(module, `import { defineMachine } from "${entry}";\nexport default defineMachine(${definition});`);
+  writeFileSync(
+    module,
+    `import { defineMachine } from "${entry}"; ${imports}\nexport default defineMachine(${definition});`,
+  );
 
   async function startNode(id) {
     const flags = ["--size", "3", "--nats", servers, "--election-timeout", "3s-4s", "--state-machine", module];

@@ -33,6 +33,16 @@ export async function startNatsServer(children) {
   return `nats://${/client connections on (\S+)/.exec(log)[1]}`;
 }
 
+/** Starts one Redis that syncs each write. It loads what an earlier one has left in `folder`. */
+export async function startRedis(folder, children) {
+  const socket = join(folder, "redis.sock");
+  const flags = ["--port", "0", "--unixsocket", socket, "--dir", folder, "--save", ""];
+  const server = spawn("redis-server", [...flags, "--appendonly", "yes", "--appendfsync", "always"]);
+  children.push(server);
+  for (let log = ""; !/ready to accept/i.test(log); ) log += await once(server.stdout, "data");
+  return { socket, server };
+}
+
 export function mibOf({ pid }, field) {
   const status = readFileSync(`/proc/${pid}/status`, "utf8");
   return Math.round(new RegExp(`${field}:\\s+(\\d+)`).exec(status)[1] / 1024);

@@ -6,7 +6,7 @@ import { fork, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { clearClusterVariables, cpuMsOf, mibOf, scratch, startNatsServer } from "./processes.mjs";
+import { clearClusterVariables, cpuMsOf, mibOf, scratch, startNatsServer, startRedis } from "./processes.mjs";
 
 clearClusterVariables();
 
@@ -31,14 +31,7 @@ const SYSTEMS = {
   },
   bullmq: {
     sync: "one Redis, appendfsync always",
-    async deploy(folder, children) {
-      const socket = join(folder, "redis.sock");
-      const flags = ["--port", "0", "--unixsocket", socket, "--dir", folder, "--save", ""];
-      const redis = spawn("redis-server", [...flags, "--appendonly", "yes", "--appendfsync", "always"]);
-      children.push(redis);
-      for (let log = ""; !/ready to accept/i.test(log); ) log += await once(redis.stdout, "data");
-      return socket;
-    },
+    deploy: async (folder, children) => (await startRedis(folder, children)).socket,
   },
 };
 

@@ -153,19 +153,9 @@ test("a command that passes the state to the application's own Immer is rejected
     for (const use of ["current", "original", "produce", "nested", "caught"])
       await expect(shop.commands.checkOut({ build, use })).rejects.toMatchObject({
         code: "MACHINE_REJECTED",
-        message: expect.stringContaining("another copy of Immer"),
+        message: expect.stringContaining("Immer cannot work on the state"),
       });
     await shop.commands.checkOut({ build, use: "copied" });
   }
   expect(await shop.queries.all()).toEqual({ cart: { tea: 2 }, orders: [{ tea: 3 }, { tea: 3 }] });
-});
-
-test("a logged command that passes the state to the application's own Immer does what it did before", async () => {
-  const { root, module, start, connect } = await site(1);
-  await writeOldFolders(root, "shop", { a: [["checkOut", null]] });
-  const imports = `import immer from ${JSON.stringify(immerBuild("immer.cjs.development.js"))};`;
-  await start("a", {
-    stateMachine: module("checkOut: (state) => state.orders.push(immer.current(state.cart))", imports),
-  });
-  expect(await (await connect()).machine().queries.all()).toMatchObject({ orders: [{ tea: 2 }] });
 });

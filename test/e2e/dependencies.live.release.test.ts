@@ -9,13 +9,13 @@ import { BUNDLED_PACKAGES } from "../../scripts/bundles.mjs";
 
 const { dependencies, devDependencies } = JSON.parse(readFileSync("package.json", "utf8"));
 
-test("the built package imports its dependencies instead of bundling them, except for comlink, immer and nats", () => {
+test("the built package imports its dependencies instead of bundling them, except for comlink and nats", () => {
   const code = readdirSync("dist", { recursive: true, encoding: "utf8" })
     .filter((file) => /\.c?js$/.test(file))
     .map((file) => readFileSync(`dist/${file}`, "utf8").replaceAll("\\\n", ""))
     .join("\n");
   const isImported = (name: string) => new RegExp(`(from|import\\(|require\\()\\s*"${name}["/]`).test(code);
-  expect(Object.keys(dependencies).filter((name) => !isImported(name))).toEqual(["comlink", "immer", "nats"]);
+  expect(Object.keys(dependencies).filter((name) => !isImported(name))).toEqual(["comlink", "nats"]);
 });
 
 test.each<string>(BUNDLED_PACKAGES)(

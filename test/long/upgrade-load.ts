@@ -70,9 +70,13 @@ export class Load {
     this.#throwFirstError();
   }
 
-  /** Checks that the store and the state machine hold exactly the acknowledged writes. Call `stop` first. */
-  async verify({ kv, ledger }: Client): Promise<void> {
+  /**
+   * Checks that the store and the state machine hold exactly the acknowledged writes, beside the `emptyAccounts`. Call
+   * `stop` first.
+   */
+  async verify({ kv, ledger }: Client, emptyAccounts: readonly string[] = []): Promise<void> {
     const balances = this.#rounds.map((balance, worker) => [accountOf(worker), { balance }]);
+    for (const account of emptyAccounts) balances.push([account, { balance: 0 }]);
     if (ledger) expect((await ledger.queries.all()).accounts).toEqual(Object.fromEntries(balances));
     const stored = new Map<string, number>();
     for (let after: string | null = ""; after !== null; ) {

@@ -1,6 +1,6 @@
 /**
  * A cluster of the latest release is upgraded one node at a time. Meanwhile clients of both versions write keys, send
- * commands to a typed state machine, and hold or wait for locks in a namespace. Operators of both versions create and
+ * commands to a large typed state, and hold or wait for locks in a namespace. Operators of both versions create and
  * delete other namespaces, and take backups.
  */
 import { join } from "node:path";
@@ -21,6 +21,8 @@ const IDS = ["n1", "n2", "n3"];
 const ROUNDS = 5;
 /** More keys than a single log entry removes when a prefix or a namespace is deleted. */
 const MANY_KEYS = 2_500;
+/** So many accounts make the ledger's map and its history large, which a node holds in trees. */
+const IDLE_ACCOUNTS = Array.from({ length: 1_100 }, (_, n) => (n % 4 === 0 ? `${2 * n}` : `idle-${n}`));
 
 type Steps = Record<string, () => Promise<unknown>>;
 
@@ -55,6 +57,10 @@ async function startUser(cluster: MixedCluster, version: Version) {
       code: "MACHINE_REJECTED",
       values: { errorCode: "OVERDRAWN" },
     });
+    // A numeric key goes between the others, and a removal shifts the positions of all later keys.
+    const passing = version === "current" ? "1001" : "passing";
+    expect(await ledger.commands.add({ account: passing, n: 3 })).toBe(3);
+    await ledger.commands.remove(passing);
     await holder.expectIntact();
     expect(await graft.once(version, () => undefined)).toMatchObject({ ran: false });
     expect(await graft.kv.get(`ttl/${version}`)).toMatchObject({ revision: ttlRevision });
@@ -135,6 +141,7 @@ describe.skipIf(releasedMissing)(`an upgrade from the latest release${releasedSk
     // from snapshots.
     const idle = await cluster.connect(inShop(cluster), "released");
     const idleRevision = await idle.kv.put("idle", "before");
+    await Promise.all(IDLE_ACCOUNTS.map((account) => old.ledger.commands.add({ account, n: 0 })));
     // Write enough to trigger a snapshot, so that the upgraded nodes must load the namespace and its locks from a
     // snapshot of the old release.
     await Promise.all(Array.from({ length: 200 }, () => old.graft.kv.increment("filler")));
@@ -177,7 +184,7 @@ describe.skipIf(releasedMissing)(`an upgrade from the latest release${releasedSk
     }
 
     await load.stop();
-    await load.verify({ kv: old.graft.kv, ledger: old.ledger });
+    await load.verify({ kv: old.graft.kv, ledger: old.ledger }, IDLE_ACCOUNTS);
     await old.reader.release();
     const revision = await current.reader.kv.put("end", "");
     await current.reader.release();
@@ -200,7 +207,7 @@ describe.skipIf(releasedMissing)(`an upgrade from the latest release${releasedSk
     await Promise.all(IDS.map((id) => cluster.node(id).kill()));
     // The nodes have left the old commands behind, so a state machine without any of them has the same state.
     await Promise.all(IDS.map((id) => cluster.start(id, "current", { stateMachine: WITHOUT_COMMANDS })));
-    await load.verify({ kv: old.graft.kv, ledger: old.ledger });
+    await load.verify({ kv: old.graft.kv, ledger: old.ledger }, IDLE_ACCOUNTS);
     const expectation = { type: "revision", revision: idleRevision } as const;
     expect(await idle.kv.compareAndSet("idle", expectation, "after")).toMatchObject({ done: true });
     await expectSameState(cluster);

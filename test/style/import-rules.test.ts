@@ -177,7 +177,6 @@ const PACKAGES: Record<string, string[]> = {
   protobufjs: lib("wire/"),
   long: lib("wire/generated/"),
   croner: lib("client/jobs/cron/ticks.ts"),
-  immer: lib("store/machine/calls.ts"),
   "prom-client": lib("operations/probes/prometheus.ts"),
   piscina: ["src/lab/simulator/"],
   comlink: [...lib("node/"), "src/lab/cluster/", "workers/"],

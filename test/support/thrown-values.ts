@@ -7,7 +7,7 @@ const refuse = (): never => {
 /** The getters of a DOMException refuse any object that only has its prototype. */
 export const copiedDomException = (): object => Object.create(DOMException.prototype);
 
-/** An Immer draft is such a proxy once its handler has ended. */
+/** Every read of such a proxy throws. */
 function revokedProxy(): object {
   const { proxy, revoke } = Proxy.revocable({}, {});
   revoke();

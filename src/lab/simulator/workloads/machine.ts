@@ -4,12 +4,14 @@
  * For others the validator returns a promise, as Zod does when it lacks the stack. These must never be applied.
  *
  * Each start of a node brings another version of the handler and of `initial`, and no two runs give the same state.
+ * The nodes have different limits for plain containers, so this small state is held in trees on some of them.
  * Some commands have an outcome that is large enough to count in the leader's window for outcomes. Live queries follow
  * the count (`live-counts.ts`).
  */
 import type { Graft } from "../../../lib/client/graft.ts";
 import { codeOf, isGraftError } from "../../../lib/errors.ts";
 import type { Index } from "../../../lib/raft/core/types.ts";
+import { Containers } from "../../../lib/store/machine/containers.ts";
 import { defineMachine } from "../../../lib/store/machine/definition.ts";
 import type { OutcomeRun } from "../../../lib/store/machine/outcomes.ts";
 import { TypedMachine } from "../../../lib/store/machine/typed-machine.ts";
@@ -20,6 +22,8 @@ import { Loops, type Workload, type WorkloadDeps } from "./workload.ts";
 /** A fragile command overflows the stack if the count is a multiple of this. */
 const PERIOD = 4;
 const RECENT_MAX = 5;
+/** The most items of a plain container, for each version in turn. Undefined stands for the default. */
+const PLAIN_ITEMS_LIMITS = [0, 3, undefined];
 /** The chance that the leader counts on an outcome which never takes effect. */
 const WRONG_FORECAST_CHANCE = 0.1;
 /** The term of such an outcome. With a term that has had a leader, its id could equal that of a logged outcome. */
@@ -31,6 +35,9 @@ const LARGE_RESULT = "x".repeat(400);
 
 const pages = (items: number, size: number): number => (items <= 0 ? 0 : 1 + pages(items - size, size));
 
+/** An object lists its numeric keys first, so the ids give both kinds. */
+const keyOf = (id: number): string => (id % 2 === 0 ? `${id}` : `c${id}`);
+
 interface Input {
   readonly id: number;
   readonly isFragile?: boolean;
@@ -41,7 +48,9 @@ interface State {
   /** The version of the node whose `initial` has become the first outcome. */
   readonly founder: number;
   count: number;
-  recent: { readonly id: number; readonly stamp: string }[];
+  /** The ids of the last commands, and a stamp of the run of each. */
+  readonly recent: number[];
+  readonly stamps: Record<string, string>;
 }
 
 /** What the handler and `initial` know of the node that runs them. */
@@ -53,7 +62,7 @@ interface HandlerHost {
 
 const counter = (host: HandlerHost) =>
   defineMachine({
-    initial: (): State => ({ founder: host.version, count: 0, recent: [] }),
+    initial: (): State => ({ founder: host.version, count: 0, recent: [], stamps: {} }),
     schemas: {
       next: {
         "~standard": {
@@ -68,7 +77,8 @@ const counter = (host: HandlerHost) =>
       next(state, { id, isFragile }: Input) {
         if (isFragile) pages(1, state.count % PERIOD);
         state.count += 1;
-        if (state.recent.push({ id, stamp: host.stamp() }) > RECENT_MAX) state.recent.shift();
+        state.stamps[keyOf(id)] = host.stamp();
+        if (state.recent.push(id) > RECENT_MAX) delete state.stamps[keyOf(state.recent.shift() ?? 0)];
         host.ran(state);
         return state.count;
       },
@@ -90,7 +100,8 @@ class ObservedCounter extends TypedMachine {
 
   constructor(version: number, observer: Observer) {
     let runs = 0;
-    super(counter({ version, stamp: () => `${version}.${++runs}`, ran: observer.tried }));
+    const containers = new Containers(PLAIN_ITEMS_LIMITS[version % PLAIN_ITEMS_LIMITS.length]);
+    super(counter({ version, stamp: () => `${version}.${++runs}`, ran: observer.tried }), containers);
     this.#observer = observer;
   }
 
@@ -156,7 +167,7 @@ export class MachineWorkload extends Loops implements Workload {
     const observer: Observer = {
       tried: (state) => tried.add(JSON.stringify(state)),
       applied: (before, after) => {
-        const id = after.recent.at(-1)?.id ?? 0;
+        const id = after.recent.at(-1) ?? 0;
         const first = counts.get(id) ?? before.count;
         counts.set(id, before.count);
         this.#appliedCount = Math.max(this.#appliedCount, after.count);

@@ -1,5 +1,5 @@
 /**
- * Runs the handlers of a typed state machine. A command runs on an Immer draft of the state.
+ * Runs the handlers of a typed state machine. A command runs on a draft of the state (`draft.ts`).
  *
  * Invariants:
  * - Whatever a handler or a validator throws or returns, the call gets a result, and a rejected call leaves the state
@@ -8,57 +8,31 @@
  *   have executed that command successfully, so the error is rethrown. If the command is in the log, this stops the
  *   node.
  */
-import { Immer } from "immer";
 import { reasonOf } from "../../errors.ts";
 import { type InputSchema, issuesText } from "./definition.ts";
+import { diff, EQUAL, openDraft, type ValueDifference } from "./diff.ts";
+import { DraftScope } from "./draft-scope.ts";
 import { encodeMachineResult, RESULT_BYTES_MAX, type Rejection, type RejectionCause } from "./format.ts";
 import { hostErrorIn } from "./host-error.ts";
-import { canonicalJson, canonicalOrAbsent, type Json, NotJson } from "./json.ts";
+import { canonicalOrAbsent, type Json, NotJson } from "./json.ts";
+import { withoutProxy, withoutViews } from "./views.ts";
 
 export type Handler = (state: unknown, input: unknown) => unknown;
 
 /** The longest text of a rejection. It is limited, because sessions store results. */
 const REASON_CHARACTERS_MAX = 1024;
 
-/**
- * Freezing is left to `canonicalJson`, which freezes its own copy. Immer would also freeze the application's objects
- * that a handler puts into the state.
- */
-const replayingImmer = new Immer({ autoFreeze: false });
+/** The engine's errors that only a proxy causes. Its cloning refuses any proxy without calling a trap. */
+const PROXY_ERROR = /could not be cloned|' on proxy: /;
 
-let hasForeignRead = false;
+const USED_IMMER = "Immer cannot work on the state: give it a copy, as in JSON.parse(JSON.stringify(value))";
 
-/**
- * Runs the commands that are not in the log yet. Another copy of Immer mistakes our drafts for its own: its `produce`
- * may change the state itself, and its `current` may return undefined. The build makes a draft call `onForeignRead`
- * when such a copy reads it (scripts/bundles.mjs). A logged command must still do what it did when it was logged.
- */
-const checkingImmer = Object.assign(new Immer({ autoFreeze: false }), {
-  onForeignRead(): void {
-    hasForeignRead = true;
-  },
-});
-
-class ForeignImmer extends Error {
-  constructor() {
-    super("another copy of Immer cannot work on the state: give it a copy, as in JSON.parse(JSON.stringify(value))");
-  }
+/** What a command has done. Only `applyDelta` makes the next state of it. */
+export interface CommandEffect extends ValueDifference {
+  readonly result: Uint8Array;
+  /** Whether the command is rejected because it has passed a draft to the application's own Immer. */
+  readonly hasUsedImmer?: true;
 }
-
-/** Fails only after `call` has ended, so neither the handler nor the other Immer can catch the error. */
-function refusingForeignImmer<T>(call: () => T): T {
-  hasForeignRead = false;
-  try {
-    const value = call();
-    if (!hasForeignRead) return value;
-  } catch (error) {
-    if (!hasForeignRead) throw error;
-  }
-  throw new ForeignImmer();
-}
-
-/** Why a command runs: it is in the log, or its outcome will be logged. */
-type Purpose = "replay" | "outcome";
 
 const promised = (source: string): string => `the ${source} returned a promise, but it must be synchronous`;
 
@@ -71,41 +45,56 @@ class Rejected extends Error {
   }
 }
 
-/**
- * Runs a command, and returns the next state and the encoded result.
- * @throws the command's error, if that depends on the host
- */
+/** @throws the command's error, if that depends on the host */
 export function runMachineCommand(
   handler: Handler,
   schema: InputSchema | undefined,
   state: Json,
   input: unknown,
-  purpose: Purpose,
-): { readonly state: Json; readonly result: Uint8Array } {
-  const immer = purpose === "replay" ? replayingImmer : checkingImmer;
+): CommandEffect {
+  const drafts = new DraftScope();
+  let effect: CommandEffect;
   try {
-    const validInput = schema === undefined ? input : validated(schema, input);
-    let returned: Json | undefined;
-    const changed: unknown = immer.produce<unknown>(state, (draft) => {
-      // Copy the result now. It may refer to drafts, which become invalid when this function returns.
-      returned = refusingForeignImmer(() =>
-        canonicalOrAbsent("result", synchronous("handler", handler(draft, validInput))),
-      );
-    });
-    return { state: canonicalJson("state", changed, state), result: accepted(returned) };
+    effect = effectOf(handler, state, schema === undefined ? input : validated(schema, input), drafts);
   } catch (error) {
     const cause = hostErrorIn(error);
     if (cause !== null) throw cause;
-    return { state, result: encodeMachineResult(rejectionOf(error)) };
+    effect = { ...EQUAL, result: encodeMachineResult(rejectionOf(error)) };
+  }
+  // Immer freezes what it returns, which a draft refuses. A handler that caught that error would give a wrong result.
+  return drafts.wasReadByImmer ? { ...EQUAL, result: rejected("threw", USED_IMMER), hasUsedImmer: true } : effect;
+}
+
+function effectOf(handler: Handler, state: Json, input: unknown, drafts: DraftScope): CommandEffect {
+  try {
+    const draft = drafts.draftOf(state);
+    const returned = canonicalOrAbsent("result", synchronous("handler", handler(draft, input)), openDraft);
+    drafts.endWrites();
+    const { delta, growthBytes } = diff(state, draft);
+    return { delta, growthBytes, result: accepted(returned) };
+  } finally {
+    drafts.end();
   }
 }
 
 /** Runs a query, and returns its encoded result. The state is frozen, so the handler cannot change it. */
 export function runQuery(handler: Handler, state: Json, input: unknown): Uint8Array {
   try {
-    return accepted(canonicalOrAbsent("result", synchronous("handler", handler(state, input))));
+    return accepted(queried(handler, state, input));
   } catch (error) {
     return encodeMachineResult(rejectionOf(error));
+  }
+}
+
+/** A query has no effect. So if it may have failed on a view, it runs again on a plain copy. */
+function queried(handler: Handler, state: Json, input: unknown): Json | undefined {
+  const run = (seen: Json): Json | undefined =>
+    canonicalOrAbsent("result", synchronous("handler", handler(seen, input)), withoutProxy);
+  try {
+    return run(state);
+  } catch (error) {
+    if (!PROXY_ERROR.test(reasonOf(error))) throw error;
+    return run(withoutViews(state));
   }
 }
 

@@ -1,75 +1,85 @@
 /**
- * Builds one canonical object or array, child by child. A node often has an equal one already, and two copies of a
- * large state may not fit into its memory. So the children are compared with those of that *known* value, and nothing
- * is built until one differs.
+ * Builds one array or object of the state, child by child, so that no single step takes long. A node often has an equal
+ * one already, and two copies of a large state may not fit into its memory. So the children are compared with those of
+ * that *known* value, which is returned if none differs. The builder's own container is then garbage.
  *
  * Invariant: the known value is never changed, and is returned only if it is equal down to the order of its keys.
  */
-import { type CanonicalObject, isJsonArray, isJsonObject, type Json, NO_PROPERTIES } from "./json.ts";
+import { type Containers, tableBuilderOf } from "./containers.ts";
+import { isJsonArray, isJsonObject, type Json } from "./json.ts";
+import type { Properties } from "./properties.ts";
+import { RopeBuilder, RopeReader } from "./rope.ts";
+import type { TableBuilder } from "./table.ts";
+import { propertiesOf, ropeOf } from "./views.ts";
 
 export class ArrayBuilder {
-  readonly #known: readonly Json[];
+  readonly #containers: Containers;
+  readonly #known: Json | undefined;
+  readonly #knownElements: RopeReader<Json> | null;
+  /** Whether the elements so far are the first ones of the known array. */
+  #isEqual: boolean;
   #count = 0;
-  /** Null while the elements so far are the first ones of the known array. */
-  #built: Json[] | null = null;
+  readonly #rope = new RopeBuilder<Json>();
 
-  constructor(known: Json | undefined) {
-    this.#known = isJsonArray(known) ? known : [];
+  constructor(containers: Containers, known: Json | undefined) {
+    this.#containers = containers;
+    this.#known = known;
+    this.#knownElements = isJsonArray(known) ? new RopeReader(ropeOf(known)) : null;
+    this.#isEqual = this.#knownElements !== null;
   }
 
-  /** Returns the known element at the place of the next one. */
+  /** Returns the known element at the position of the next one. */
   knownChild(): Json | undefined {
-    return this.#known[this.#count];
+    return this.#knownElements?.at(this.#count);
   }
 
   /** The key is ignored. */
   add(_key: string, child: Json): void {
-    if (child !== this.knownChild()) this.#built ??= this.#equalStart();
-    this.#built?.push(child);
-    this.#count += 1;
-  }
-
-  finish(): readonly Json[] {
-    const isEqual = this.#built === null && this.#count === this.#known.length;
-    return Object.freeze(isEqual ? this.#known : (this.#built ?? this.#equalStart()));
-  }
-
-  #equalStart(): Json[] {
-    return this.#known.slice(0, this.#count);
-  }
-}
-
-export class ObjectBuilder {
-  readonly #known: CanonicalObject;
-  readonly #knownKeys: readonly string[];
-  #count = 0;
-  /** Null while the properties so far are the first ones of the known object. */
-  #built: Record<string, Json> | null = null;
-
-  constructor(known: Json | undefined) {
-    this.#known = isJsonObject(known) ? known : NO_PROPERTIES;
-    this.#knownKeys = isJsonObject(known) ? Object.keys(known) : [];
-    if (!isJsonObject(known)) this.#built = Object.create(null);
-  }
-
-  knownChild(key: string): Json | undefined {
-    return this.#known[key];
-  }
-
-  add(key: string, child: Json): void {
-    if (key !== this.#knownKeys[this.#count] || child !== this.knownChild(key)) this.#built ??= this.#equalStart();
-    if (this.#built !== null) this.#built[key] = child;
+    this.#isEqual &&= child === this.knownChild();
+    this.#rope.add(child);
     this.#count += 1;
   }
 
   finish(): Json {
-    const isEqual = this.#built === null && this.#count === this.#knownKeys.length;
-    return Object.freeze(isEqual ? this.#known : (this.#built ?? this.#equalStart()));
+    if (this.#isEqual && this.#count === this.#knownElements?.size) return this.#known as Json;
+    return this.#containers.ofRope(this.#rope.finish());
+  }
+}
+
+export class ObjectBuilder {
+  readonly #containers: Containers;
+  readonly #known: Json | undefined;
+  readonly #knownProperties: Properties | null;
+  /** Whether the properties so far are the first ones of the known object. */
+  #isEqual: boolean;
+  #count = 0;
+  #plain: Record<string, Json> | null = null;
+  /** Takes over from `#plain` once the object is large. */
+  #table: TableBuilder | null = null;
+
+  constructor(containers: Containers, known: Json | undefined) {
+    this.#containers = containers;
+    this.#known = known;
+    this.#knownProperties = isJsonObject(known) ? propertiesOf(known) : null;
+    this.#isEqual = this.#knownProperties !== null;
   }
 
-  #equalStart(): Record<string, Json> {
-    const start: Record<string, Json> = Object.create(null);
-    for (const key of this.#knownKeys.slice(0, this.#count)) start[key] = this.#known[key] ?? null;
-    return start;
+  knownChild(key: string): Json | undefined {
+    return this.#knownProperties?.get(key);
+  }
+
+  add(key: string, child: Json): void {
+    this.#isEqual &&= key === this.#knownProperties?.keyAt(this.#count) && child === this.knownChild(key);
+    this.#plain ??= this.#containers.emptyObject(key);
+    if (this.#count === this.#containers.plainItemsMax) this.#table = tableBuilderOf(this.#plain);
+    if (this.#table === null) this.#plain[key] = child;
+    else this.#table.add(key, child);
+    this.#count += 1;
+  }
+
+  finish(): Json {
+    if (this.#isEqual && this.#count === this.#knownProperties?.size) return this.#known as Json;
+    if (this.#table !== null) return this.#containers.ofTable(this.#table.finish());
+    return Object.freeze(this.#plain ?? this.#containers.emptyObject(undefined));
   }
 }

@@ -16,7 +16,13 @@
  *
  * Invariant: the meaning of a delta never changes, because logs hold them.
  */
-import { type CanonicalObject, canonicalJson, isJsonArray, isJsonObject, type Json } from "./json.ts";
+import type { Containers } from "./containers.ts";
+import { isJsonArray, isJsonObject, type Json } from "./json.ts";
+import type { Properties } from "./properties.ts";
+import { RopeBuilder, RopeReader } from "./rope.ts";
+import { positionsOutside, Span } from "./spans.ts";
+import { Table, TableBuilder } from "./table.ts";
+import { isView, propertiesOf, ropeOf } from "./views.ts";
 
 export type Piece<New> =
   | readonly [type: "c", from: number, count: number]
@@ -28,16 +34,28 @@ export type Delta =
   | readonly [type: "s", pieces: readonly Piece<string>[]]
   | readonly [type: "a" | "o", pieces: readonly Piece<readonly Json[]>[]];
 
+type Pieces = readonly Piece<readonly Json[]>[];
+
+/** Returns the old items that the pieces copy or change. */
+export function spansIn(pieces: Pieces): Span[] {
+  const spans: Span[] = [];
+  for (const piece of pieces) if (piece[0] !== "n") spans.push(new Span(piece[1], piece[0] === "c" ? piece[2] : 1));
+  return spans;
+}
+
 /**
- * Returns the canonical value that `delta` makes of the canonical value `before`. Unchanged parts are shared.
+ * Returns the value that `delta` makes of `before`, which is a part of the state. Unchanged parts are shared.
  * @throws Error if the delta was computed from a value of another shape
  */
-export function applyDelta(before: Json | undefined, delta: Delta): Json {
-  if (delta[0] === "=") return canonicalJson("delta", delta[1]);
+export function applyDelta(before: Json | undefined, delta: Delta, containers: Containers): Json {
+  if (delta[0] === "=") return containers.copyOf(delta[1]);
   if (delta[0] === "s" && typeof before === "string") return changedString(before, delta[1]);
-  if (delta[0] === "a" && isJsonArray(before)) return changedArray(before, delta[1]);
-  if (delta[0] === "o" && isJsonObject(before)) return changedObject(before, delta[1]);
-  throw misfit();
+  if (delta[0] === "a" && isJsonArray(before))
+    return (isView(before) ? changedRope : changedArray)(before, delta[1], containers);
+  if (delta[0] !== "o" || !isJsonObject(before)) throw misfit();
+  const properties = propertiesOf(before);
+  if (properties instanceof Table) return changedTable(properties, delta[1], containers);
+  return changedObject(properties, delta[1], containers);
 }
 
 function changedString(before: string, pieces: readonly Piece<string>[]): string {
@@ -51,33 +69,56 @@ function changedString(before: string, pieces: readonly Piece<string>[]): string
   return after;
 }
 
-function changedArray(before: readonly Json[], pieces: readonly Piece<readonly Json[]>[]): Json {
+function changedArray(before: readonly Json[], pieces: Pieces, containers: Containers): Json {
   const after: Json[] = [];
   for (const piece of pieces) {
-    if (piece[0] === "n") for (const value of piece[1]) after.push(canonicalJson("delta", value));
-    else if (piece[0] === "d") after.push(applyDelta(present(before[piece[1]]), piece[2]));
+    if (piece[0] === "n") for (const value of piece[1]) after.push(containers.copyOf(value));
+    else if (piece[0] === "d") after.push(applyDelta(present(before[piece[1]]), piece[2], containers));
     else for (let at = piece[1]; at < piece[1] + piece[2]; at += 1) after.push(present(before[at]));
   }
-  return Object.freeze(after);
+  return containers.ofArray(after);
 }
 
-function changedObject(before: CanonicalObject, pieces: readonly Piece<readonly Json[]>[]): Json {
-  const keys = Object.keys(before);
-  const after: Record<string, Json> = Object.create(null);
+function changedRope(view: readonly Json[], pieces: Pieces, containers: Containers): Json {
+  const before = new RopeReader(ropeOf(view));
+  const after = new RopeBuilder<Json>();
   for (const piece of pieces) {
-    if (piece[0] === "n") {
-      const [, items] = piece;
-      for (let at = 0; at < items.length; at += 2) after[String(items[at])] = canonicalJson("delta", items[at + 1]);
-    } else if (piece[0] === "d") {
-      const key = present(keys[piece[1]]);
-      after[key] = applyDelta(before[key], piece[2]);
-    } else
-      for (let at = piece[1]; at < piece[1] + piece[2]; at += 1) {
-        const key = present(keys[at]);
-        after[key] = present(before[key]);
-      }
+    if (piece[0] === "n") for (const value of piece[1]) after.add(containers.copyOf(value));
+    else if (piece[0] === "d") after.add(applyDelta(present(before.at(piece[1])), piece[2], containers));
+    else if (piece[1] + piece[2] <= before.size) after.addRange(before.rope, piece[1], piece[1] + piece[2]);
+    else throw misfit();
   }
-  return Object.freeze(after);
+  return containers.ofRope(after.finish());
+}
+
+function changedObject(before: Properties, pieces: Pieces, containers: Containers): Json {
+  const after = containers.emptyObject(before.keyAt(0));
+  let size = 0;
+  function add(key: string | undefined, value: Json | undefined): void {
+    after[present(key)] = present(value);
+    size += 1;
+  }
+  for (const piece of pieces) {
+    if (piece[0] === "n") addProperties(piece[1], containers, add);
+    else if (piece[0] === "d") add(before.keyAt(piece[1]), applyDelta(before.valueAt(piece[1]), piece[2], containers));
+    else for (let at = piece[1]; at < piece[1] + piece[2]; at += 1) add(before.keyAt(at), before.valueAt(at));
+  }
+  return containers.ofObject(after, size);
+}
+
+function changedTable(before: Table, pieces: Pieces, containers: Containers): Json {
+  const after = new TableBuilder(before);
+  for (const position of positionsOutside(spansIn(pieces), before.size)) after.drop(position);
+  for (const piece of pieces) {
+    if (piece[0] === "n") addProperties(piece[1], containers, (key, value) => after.add(key, value));
+    else if (piece[0] === "d") after.change(piece[1], applyDelta(before.valueAt(piece[1]), piece[2], containers));
+    else after.keep(piece[1], piece[1] + piece[2]);
+  }
+  return containers.ofTable(after.finish());
+}
+
+function addProperties(items: readonly Json[], containers: Containers, add: (key: string, value: Json) => void): void {
+  for (let at = 0; at < items.length; at += 2) add(String(items[at]), containers.copyOf(present(items[at + 1])));
 }
 
 function present<Item>(item: Item | undefined): Item {

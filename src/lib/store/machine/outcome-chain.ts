@@ -10,6 +10,7 @@
  * - The first outcome builds only what differs from the node's own state, so a node needs no room for a second copy.
  */
 import type { Index } from "../../raft/core/types.ts";
+import type { Containers } from "./containers.ts";
 import { applyDelta } from "./delta.ts";
 import type { Json } from "./json.ts";
 import { decodeOutcome, decodePart, isSameId, type LoggedPart, NO_OUTCOME } from "./outcome-format.ts";
@@ -19,8 +20,8 @@ import { type ChainSnapshot, SnapshotReader } from "./snapshot.ts";
 const decoder = new TextDecoder();
 
 /** Returns the state that an outcome's change makes of `state`. */
-export const changedState = (state: Json, change: Uint8Array): Json =>
-  change.length === 0 ? state : applyDelta(state, JSON.parse(decoder.decode(change)));
+export const changedState = (state: Json, change: Uint8Array, containers: Containers): Json =>
+  change.length === 0 ? state : applyDelta(state, JSON.parse(decoder.decode(change)), containers);
 
 /** The parts of an outcome whose last entry has not been applied yet. */
 interface Unfinished {
@@ -33,14 +34,16 @@ interface Unfinished {
 export class OutcomeChain {
   /** Before the first outcome, this is the state that the logged commands have left. */
   state: Json;
+  readonly containers: Containers;
   #head = NO_OUTCOME;
   #stateId = NO_OUTCOME;
   #stateBytes = 0;
   #commandsEndIndex: Index = 0;
   #unfinished: Unfinished | null = null;
 
-  constructor(state: Json, stored: ChainSnapshot | null = null) {
+  constructor(state: Json, containers: Containers, stored: ChainSnapshot | null = null) {
     this.state = state;
+    this.containers = containers;
     if (stored === null) return;
     this.#head = stored.head;
     this.#stateId = stored.head;
@@ -95,9 +98,10 @@ export class OutcomeChain {
     const unfinished = this.#unfinishedOf(id);
     const before = this.state;
     if (this.hasBegun) {
-      this.state = changedState(this.state, unfinished ? Buffer.concat([...unfinished.parts, change]) : change);
+      const wholeChange = unfinished ? Buffer.concat([...unfinished.parts, change]) : change;
+      this.state = changedState(this.state, wholeChange, this.containers);
     } else {
-      const reader = unfinished?.reader ?? new SnapshotReader(this.state);
+      const reader = unfinished?.reader ?? new SnapshotReader(this.state, this.containers);
       reader.add(change);
       const { state, inUse } = reader.finish();
       this.state = state;
@@ -114,7 +118,11 @@ export class OutcomeChain {
   /** A leader may have lost leadership between two parts. The next outcome or first part drops what it has left. */
   #addPart({ id, number, change }: LoggedPart): void {
     if (number === 0)
-      this.#unfinished = { id, parts: [], reader: this.hasBegun ? null : new SnapshotReader(this.state) };
+      this.#unfinished = {
+        id,
+        parts: [],
+        reader: this.hasBegun ? null : new SnapshotReader(this.state, this.containers),
+      };
     const unfinished = this.#unfinishedOf(id);
     if (unfinished?.parts.length !== number) return;
     const copy = new Uint8Array(change);

@@ -1,7 +1,8 @@
 /** The leader's side of outcomes: runs commands on the state at the end of its log, and encodes what they did. */
 import type { Term } from "../../raft/core/types.ts";
-import { rejected } from "./calls.ts";
-import { diff, jsonBytesOf } from "./diff.ts";
+import { type CommandEffect, rejected } from "./calls.ts";
+import type { Containers } from "./containers.ts";
+import { itemBytesOf } from "./diff.ts";
 import { encodeMachineResult, type Problem } from "./format.ts";
 import type { Json } from "./json.ts";
 import { changedState, type OutcomeChain } from "./outcome-chain.ts";
@@ -16,12 +17,14 @@ export const CHANGE_BYTES_MAX = 64 * 1024 * 1024;
 const PART_BYTES = 128 * 1024;
 
 const NOTHING = new Uint8Array();
+const WITHOUT_CHILDREN: Json = [];
 
-export type RunCommand = (state: Json, command: Uint8Array) => { state: Json; result: Uint8Array } | Problem;
+export type RunCommand = (state: Json, command: Uint8Array) => CommandEffect | Problem;
 
 export class ChainRun implements OutcomeRun {
   readonly #runCommand: RunCommand;
   readonly #nextId: (term: Term) => OutcomeId;
+  readonly #containers: Containers;
   #head: OutcomeId;
   #stateId: OutcomeId;
   #state: Json;
@@ -30,12 +33,13 @@ export class ChainRun implements OutcomeRun {
   #last: { readonly outcome: CommandOutcome; readonly state: Json } | null = null;
 
   constructor(
-    { head, stateId, state, stateBytes }: OutcomeChain,
+    { head, stateId, state, stateBytes, containers }: OutcomeChain,
     runCommand: RunCommand,
     nextId: (term: Term) => OutcomeId,
   ) {
     this.#runCommand = runCommand;
     this.#nextId = nextId;
+    this.#containers = containers;
     this.#head = head;
     this.#stateId = stateId;
     this.#state = state;
@@ -43,15 +47,16 @@ export class ChainRun implements OutcomeRun {
   }
 
   run(command: Uint8Array): CommandOutcome | Problem {
-    const next = this.#runCommand(this.#state, command);
-    if ("problem" in next) return next;
-    const { delta, growthBytes } = diff(this.#state, next.state);
+    const effect = this.#runCommand(this.#state, command);
+    if ("problem" in effect) return effect;
+    const { delta, growthBytes, result } = effect;
     // The test of the growth spares the encoding of a change that is far too large.
     const change = growthBytes > CHANGE_BYTES_MAX ? null : encodedDelta(delta);
     if (change === null)
       return this.#unchanged(rejected("tooLarge", `its change of the state exceeds ${CHANGE_BYTES_MAX} bytes`));
-    const outcome = { stateId: this.#stateId, result: next.result, change, stateBytes: this.#stateBytes + growthBytes };
-    this.#last = { outcome, state: next.state };
+    const outcome = { stateId: this.#stateId, result, change, stateBytes: this.#stateBytes + growthBytes };
+    // The leader applies the change as the other nodes will. It does so now, because that belongs to the trial's time.
+    this.#last = { outcome, state: changedState(this.#state, change, this.#containers) };
     return outcome;
   }
 
@@ -66,7 +71,8 @@ export class ChainRun implements OutcomeRun {
   append(outcome: CommandOutcome, term: Term): OutcomeEntries {
     const { result, change, stateBytes } = outcome;
     const base = this.#head;
-    this.#state = outcome === this.#last?.outcome ? this.#last.state : changedState(this.#state, change);
+    this.#state =
+      outcome === this.#last?.outcome ? this.#last.state : changedState(this.#state, change, this.#containers);
     this.#head = this.#nextId(term);
     if (change.length > 0) this.#stateId = this.#head;
     this.#stateBytes = stateBytes;
@@ -102,8 +108,13 @@ function encodedDelta(delta: unknown): Uint8Array | null {
  */
 export function firstOutcome(state: Json, inUse: readonly string[], id: OutcomeId): OutcomeEntries {
   const result = encodeMachineResult({ ok: true });
-  return inParts(id, writeSnapshot({ state, inUse, chain: null }), (partCount) =>
-    encodeOutcome({ id, base: NO_OUTCOME, stateBytes: jsonBytesOf(state), partCount, result, change: NOTHING }),
+  // `jsonBytesOf(state)` would block the thread, so the size is added up along the way. The root has no comma.
+  let stateBytes = -1;
+  const chunks = writeSnapshot({ state, inUse, chain: null }, (key, value) => {
+    stateBytes += itemBytesOf(key, typeof value === "object" && value !== null ? WITHOUT_CHILDREN : value);
+  });
+  return inParts(id, chunks, (partCount) =>
+    encodeOutcome({ id, base: NO_OUTCOME, stateBytes, partCount, result, change: NOTHING }),
   );
 }
 

@@ -20,9 +20,11 @@ import { jsonOrUndefined } from "../../platform/json.ts";
 import type { Index } from "../../raft/core/types.ts";
 import { isNumber, shaped } from "../../wire/json-checks.ts";
 import { ArrayBuilder, ObjectBuilder } from "./container-builder.ts";
+import { Containers } from "./containers.ts";
 import { isHandlerName } from "./definition.ts";
 import { isJsonArray, type Json } from "./json.ts";
 import type { OutcomeId } from "./outcomes.ts";
+import { StateWalk } from "./state-walk.ts";
 
 interface ChainHeader {
   readonly head: OutcomeId;
@@ -52,7 +54,11 @@ const NEWLINE = 0x0a;
 
 const line = (text: string): Uint8Array => Buffer.from(`${text}\n`);
 
-export function* writeSnapshot({ state, inUse, chain }: MachineSnapshot): Generator<Uint8Array> {
+/** `visit` is called for each triple. */
+export function* writeSnapshot(
+  { state, inUse, chain }: MachineSnapshot,
+  visit?: (key: string | null, value: Json) => void,
+): Generator<Uint8Array> {
   if (chain === null) yield line(JSON.stringify({ typedMachine: 1, inUse }));
   else {
     const { parts, ...header } = chain;
@@ -60,7 +66,10 @@ export function* writeSnapshot({ state, inUse, chain }: MachineSnapshot): Genera
     for (const part of parts) yield line(`"${Buffer.from(part).toString("base64")}"`);
   }
   let text = "";
-  for (const triple of triplesOf(state, null, 0)) {
+  for (const walk = new StateWalk(state); walk.next(); ) {
+    const { depth, key, value } = walk;
+    visit?.(key, value);
+    const triple = `${depth},${key === null ? key : JSON.stringify(key)},${valueText(value)}`;
     text += text === "" ? triple : `,${triple}`;
     if (text.length < CHUNK_CHARACTERS) continue;
     yield line(`[${text}]`);
@@ -69,17 +78,10 @@ export function* writeSnapshot({ state, inUse, chain }: MachineSnapshot): Genera
   yield line(`[${text}]\nnull`);
 }
 
-function* triplesOf(value: Json, key: string | null, depth: number): Generator<string> {
-  const place = `${depth},${JSON.stringify(key)}`;
-  if (typeof value !== "object" || value === null) {
-    yield `${place},${JSON.stringify(value)}`;
-  } else if (isJsonArray(value)) {
-    yield `${place},[]`;
-    for (const element of value) yield* triplesOf(element, null, depth + 1);
-  } else {
-    yield `${place},{}`;
-    for (const name of Object.keys(value)) yield* triplesOf(value[name] ?? null, name, depth + 1);
-  }
+function valueText(value: Json): string {
+  if (typeof value === "string") return JSON.stringify(value);
+  if (typeof value !== "object" || value === null) return String(value);
+  return isJsonArray(value) ? "[]" : "{}";
 }
 
 /**
@@ -89,8 +91,9 @@ function* triplesOf(value: Json, key: string | null, depth: number): Generator<s
 export async function readSnapshot(
   chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   known: Json = null,
+  containers = new Containers(),
 ): Promise<MachineSnapshot> {
-  const reader = new SnapshotReader(known);
+  const reader = new SnapshotReader(known, containers);
   for await (const chunk of chunks) reader.add(chunk);
   return reader.finish();
 }
@@ -151,8 +154,8 @@ export class SnapshotParser<State> {
 /** The parser that builds the state in memory. */
 export class SnapshotReader extends SnapshotParser<Json> {
   /** `known` is the canonical state that the node has now. The parts that the snapshot repeats are not built again. */
-  constructor(known: Json) {
-    super(new TreeBuilder(known));
+  constructor(known: Json, containers: Containers) {
+    super(new TreeBuilder(known, containers));
   }
 }
 
@@ -172,13 +175,15 @@ function headerIn(header: unknown): Header {
 
 /** Builds a canonical value from its triples. It shares with `known` whatever is equal and at the same place. */
 class TreeBuilder {
+  readonly #containers: Containers;
   /** Receives the root. */
   readonly #top: ArrayBuilder;
   /** The objects and arrays that may still get children. The one at index n has the depth n. */
   readonly #open: { readonly key: string; readonly builder: ArrayBuilder | ObjectBuilder }[] = [];
 
-  constructor(known: Json) {
-    this.#top = new ArrayBuilder([known]);
+  constructor(known: Json, containers: Containers) {
+    this.#containers = containers;
+    this.#top = new ArrayBuilder(containers, [known]);
   }
 
   add(depth: unknown, givenKey: unknown, value: Json): void {
@@ -189,13 +194,13 @@ class TreeBuilder {
     if (depth !== this.#open.length || lacksKey) throw unreadable(MALFORMED);
     const key = typeof givenKey === "string" ? givenKey : "";
     if (typeof value !== "object" || value === null) return parent.add(key, value);
-    const known = parent.knownChild(key);
-    this.#open.push({ key, builder: isJsonArray(value) ? new ArrayBuilder(known) : new ObjectBuilder(known) });
+    const Builder = isJsonArray(value) ? ArrayBuilder : ObjectBuilder;
+    this.#open.push({ key, builder: new Builder(this.#containers, parent.knownChild(key)) });
   }
 
   finish(): Json {
     this.#closeFrom(0);
-    const [root, second] = this.#top.finish();
+    const [root, second] = this.#top.finish() as readonly Json[];
     if (second !== undefined || typeof root !== "object" || root === null) throw unreadable(MALFORMED);
     return root;
   }

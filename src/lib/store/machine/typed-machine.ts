@@ -1,20 +1,21 @@
 /**
- * Runs a user's `MachineDefinition` behind the `StateMachine` interface, whose commands and results are bytes. This
- * file loads Immer, so other files import it with `import()`.
+ * Runs a user's `MachineDefinition` behind the `StateMachine` interface, whose commands and results are bytes.
  *
  * Only the leader runs a command (`outcome-run.ts`), and every node applies its outcome (`outcome-chain.ts`). `apply`
  * runs the commands that a log from below feature level 4 holds (`typed-machine/migration`).
  *
  * Invariant: `apply` throws, and so stops the node, only for a well-formed command whose name this node does not
- * know, or which fails for a reason that depends on the host. Other nodes may execute that command, so skipping it
- * would make the states differ.
+ * know, which fails for a reason that depends on the host, or which needs the Immer drafts of older releases. Other
+ * nodes may execute that command, so skipping it would make the states differ.
  */
 import { invalidOption, reasonOf } from "../../errors.ts";
 import type { Index, Term } from "../../raft/core/types.ts";
 import { announcementOf, hashOfName } from "./announcement.ts";
-import { type Handler, rejected, runMachineCommand, runQuery } from "./calls.ts";
+import { type CommandEffect, type Handler, rejected, runMachineCommand, runQuery } from "./calls.ts";
 import type { CommandNames, NamedStateMachine } from "./command-names.ts";
+import { Containers } from "./containers.ts";
 import type { InputSchema, MachineDefinition } from "./definition.ts";
+import { applyDelta } from "./delta.ts";
 import { type CallKind, decodeCall, decodeInUse, encodeMachineResult } from "./format.ts";
 import { canonicalJson, type Json } from "./json.ts";
 import { OutcomeChain } from "./outcome-chain.ts";
@@ -29,6 +30,9 @@ const AFTER_OUTCOMES = "the command was logged by a node without the state machi
 
 const hostFailure = (name: string, cause: unknown): string =>
   `the command ${JSON.stringify(name)} failed for a reason that depends on the host: ${reasonOf(cause)}`;
+
+const needsImmer = (name: string): string =>
+  `the logged command ${JSON.stringify(name)} passes the state to Immer, which only graft-ts 0.18 and older can run again. Run 0.18 until graft status no longer says that the state machine logs commands, and upgrade then`;
 
 export class TypedMachine implements NamedStateMachine, CommandNames {
   readonly announcement: string;
@@ -46,7 +50,7 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
   #inUse = new Set<string>();
 
   /** @throws whatever `initial` throws, and an Error if it does not return a JSON object or array */
-  constructor({ initial, commands, queries, schemas }: MachineDefinition) {
+  constructor({ initial, commands, queries, schemas }: MachineDefinition, containers = new Containers()) {
     this.#commands = new Map(Object.entries(commands));
     this.#queries = new Map(Object.entries(queries));
     this.#schemas = new Map(Object.entries(schemas));
@@ -55,7 +59,7 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
     this.announcement = announcementOf(names);
     const state = initial();
     if (typeof state !== "object" || state === null) throw invalidOption("state", state, "an object or an array");
-    this.#chain = new OutcomeChain(canonicalJson("state", state));
+    this.#chain = new OutcomeChain(containers.copyOf(canonicalJson("state", state)), containers);
   }
 
   get commandNames(): CommandNames {
@@ -95,13 +99,15 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
     if (handler === undefined)
       throw new Error(`this node's state machine has no command ${JSON.stringify(name)}: deploy a version that has it`);
     this.#inUse.add(name);
+    let effect: CommandEffect;
     try {
-      const { state, result } = runMachineCommand(handler, this.#schemas.get(name), this.state, input, "replay");
-      this.#chain.state = state;
-      return result;
+      effect = runMachineCommand(handler, this.#schemas.get(name), this.state, input);
     } catch (cause) {
       throw new Error(`${hostFailure(name, cause)}. ${WAY_BACK}`, { cause });
     }
+    if (effect.hasUsedImmer) throw new Error(needsImmer(name));
+    if (effect.delta !== null) this.#chain.state = applyDelta(this.state, effect.delta, this.#chain.containers);
+    return effect.result;
   }
 
   beginRun(): OutcomeRun {
@@ -143,8 +149,9 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
   }
 
   async restore(chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<void> {
-    const { state, inUse, chain } = await readSnapshot(chunks, this.state);
-    this.#chain = new OutcomeChain(state, chain);
+    const { containers } = this.#chain;
+    const { state, inUse, chain } = await readSnapshot(chunks, this.state, containers);
+    this.#chain = new OutcomeChain(state, containers, chain);
     this.#inUse = new Set(inUse);
   }
 
@@ -171,7 +178,7 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
     const handler = this.#commands.get(name);
     if (handler === undefined) return { problem: `the state machine has no command ${JSON.stringify(name)}` };
     try {
-      return runMachineCommand(handler, this.#schemas.get(name), state, input, "outcome");
+      return runMachineCommand(handler, this.#schemas.get(name), state, input);
     } catch (cause) {
       return { problem: hostFailure(name, cause) };
     }

@@ -1,138 +1,32 @@
 /** A node that applies a logged outcome gets exactly the state that the leader's handler has left. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { Containers } from "../../../../src/lib/store/machine/containers.ts";
 import { defineMachine } from "../../../../src/lib/store/machine/definition.ts";
 import { applyDelta } from "../../../../src/lib/store/machine/delta.ts";
 import { diff, jsonBytesOf } from "../../../../src/lib/store/machine/diff.ts";
-import { decodeMachineResult, encodeCall } from "../../../../src/lib/store/machine/format.ts";
+import { encodeCall } from "../../../../src/lib/store/machine/format.ts";
 import { canonicalJson } from "../../../../src/lib/store/machine/json.ts";
 import { CHANGE_BYTES_MAX } from "../../../../src/lib/store/machine/outcome-run.ts";
-import type { OutcomeRun } from "../../../../src/lib/store/machine/outcomes.ts";
 import { TypedMachine } from "../../../../src/lib/store/machine/typed-machine.ts";
 import { repeats } from "../../../support/repeats.ts";
 import { entriesOf } from "./logged-outcomes.ts";
-
-function applyAll(machine: TypedMachine, { parts, last }: ReturnType<typeof entriesOf>) {
-  for (const part of parts) machine.applyPart(part);
-  expect(machine.fits(last)).toBe(true);
-  return decodeMachineResult(machine.applyOutcome(last, 1));
-}
-
-/** Returns a leader that runs any function as its command, and a follower that has no handler and another `initial`. */
-function pair<State extends object>(initial: State) {
-  let handler = (_: State): unknown => undefined;
-  const leader = new TypedMachine(
-    defineMachine({ initial: () => initial, commands: { run: (state) => handler(state) } }),
-  );
-  const follower = new TypedMachine(defineMachine({ initial: () => ({ other: true }), commands: {} }));
-  const first = entriesOf(leader.firstOutcome(1));
-  for (const machine of [leader, follower]) applyAll(machine, first);
-  const ownRun = leader.beginRun();
-  function log(change: typeof handler, run: OutcomeRun = ownRun, term = 1) {
-    handler = change;
-    const outcome = run.run(encodeCall("command", "run", undefined));
-    if ("problem" in outcome) throw new Error(outcome.problem);
-    return { ...entriesOf(run.append(outcome, term)), changeBytes: outcome.change.length };
-  }
-  return { leader, follower, log, execute: (change: typeof handler) => applyAll(follower, log(change)) };
-}
-
-/** Returns all objects and arrays in a value, the value itself included. */
-const containersIn = (value: unknown): object[] =>
-  typeof value === "object" && value !== null ? [value, ...Object.values(value).flatMap(containersIn)] : [];
-
-function expectCanonical(value: unknown): void {
-  const all = containersIn(value);
-  expect(new Set(all).size).toBe(all.length);
-  expect(all.every((one) => Object.isFrozen(one) && (Array.isArray(one) || Object.getPrototypeOf(one) === null))).toBe(
-    true,
-  );
-}
-
-const KEYS = fc.constantFrom("a", "b", "c", "d", "0", "7", "10", "toString", "茶");
-const TEXTS = fc
-  .array(fc.constantFrom("x".repeat(20), "a line of some length\n", "\ud83d", "\ude00", '"'))
-  .map((all) => all.join(""));
-const { value: VALUES } = fc.letrec((tie) => ({
-  value: fc.oneof(
-    { maxDepth: 3 },
-    fc.oneof(fc.nat(3), fc.constantFrom(null, true, 0.1, -1e300), TEXTS),
-    fc.array(fc.nat(2), { maxLength: 40, size: "max" }),
-    fc.array(tie("value")),
-    fc.dictionary(KEYS, tie("value")),
-  ),
-}));
-
-const copyOf = (value: unknown) => JSON.parse(JSON.stringify(value));
-
-/** Ways to change an array or an object. `n` selects an item. */
-const ARRAY_EDITS = [
-  (list, _, value) => list.push(value),
-  (list, _, value) => list.unshift(value),
-  (list) => list.shift(),
-  (list) => list.reverse(),
-  (list, n) => list.splice(n % (list.length + 1), n % 3),
-  (list, n, value) => list.splice(n % (list.length + 1), 1, value),
-  (list, n) => list.push(...list.splice(0, n % 12)),
-  (list) => list.sort((a, b) => JSON.stringify(a).length - JSON.stringify(b).length),
-  (list, n) => list.push(...copyOf(list.slice(0, n % 12))),
-];
-const OBJECT_EDITS = [
-  (object, key, value) => Object.assign(object, { [key]: value }),
-  (object, key) => delete object[key],
-  (object, key, value) =>
-    Object.assign(object, {
-      [key]:
-        Object.hasOwn(object, key) && typeof object[key] === "string"
-          ? `${object[key].slice(5)}${JSON.stringify(value)}`
-          : "",
-    }),
-  (object) => {
-    const [[key, value] = ["a", 1]] = Object.entries(object);
-    delete object[key];
-    object[key] = value;
-  },
-];
-const EDITS = fc.record({ place: fc.nat(), kind: fc.nat(), n: fc.nat(), key: KEYS, value: VALUES });
-
-function edit(state: object, { place, kind, n, key, value }): void {
-  const all = containersIn(state);
-  const target = all[place % all.length];
-  if (Array.isArray(target)) ARRAY_EDITS[kind % ARRAY_EDITS.length](target, n, copyOf(value));
-  else OBJECT_EDITS[kind % OBJECT_EDITS.length](target, key, copyOf(value));
-}
+import { applyAll, copyOf, expectCanonical, pair, VALUES } from "./machine-pair.ts";
 
 describe("the applied outcomes", () => {
-  test("give the state that the same handlers give on plain objects, down to the order of keys", () => {
-    const commands = fc.array(fc.array(EDITS, { minLength: 1, maxLength: 4 }), { maxLength: 8 });
-    const property = fc.property(fc.dictionary(KEYS, VALUES), commands, (initial, all) => {
-      const plain = copyOf(initial);
-      const { follower, execute } = pair(copyOf(initial));
-      for (const edits of all) {
-        const handler = (state: object): void => {
-          for (const one of edits) edit(state, one);
-        };
-        handler(plain);
-        expect(execute(handler)).toEqual({ ok: true });
-        expect(JSON.stringify(follower.state)).toBe(JSON.stringify(plain));
-        expect(follower.stateBytes).toBe(jsonBytesOf(follower.state));
-        expectCanonical(follower.state);
-      }
-    });
-    fc.assert(property, { numRuns: repeats(300, 5000) });
-  });
-
   test("turn any value into any other", () => {
     const values = fc.oneof(
       VALUES,
       fc.jsonValue({ stringUnit: "binary" }),
       fc.constant(JSON.parse('{"__proto__":[1]}')),
     );
-    const property = fc.property(values, values, (one, other) => {
-      const before = canonicalJson("state", one);
+    const property = fc.property(values, values, fc.constantFrom(0, 2, 1024), (one, other, plainItemsMax) => {
+      const containers = new Containers(plainItemsMax);
+      const before = containers.copyOf(canonicalJson("state", one));
       const after = canonicalJson("state", other);
       const { delta, growthBytes } = diff(before, after);
-      expect(JSON.stringify(delta === null ? before : applyDelta(before, copyOf(delta)))).toBe(JSON.stringify(after));
+      const applied = delta === null ? before : applyDelta(before, copyOf(delta), containers);
+      expect(JSON.stringify(applied)).toBe(JSON.stringify(after));
       expect(growthBytes).toBe(jsonBytesOf(after) - jsonBytesOf(before));
     });
     fc.assert(property, { numRuns: repeats(500, 20_000) });
@@ -151,13 +45,13 @@ describe("the applied outcomes", () => {
   });
 });
 
-describe("the change that is logged", () => {
+describe.each([1000, 2000])("among %i items, the change that is logged", (size) => {
   const range = (length: number) => Array.from({ length }, (_, n) => n);
   const large = () => ({
-    records: range(1000).map((id) => ({ id, lines: range(20) })),
-    numbers: range(1000).map((n) => (n * 7919) % 13),
-    users: Object.fromEntries(range(1000).map((n) => [`user${n}`, { n }])),
-    byId: Object.fromEntries(range(1000).map((n) => [2 * n, n])),
+    records: range(size).map((id) => ({ id, lines: range(20) })),
+    numbers: range(size).map((n) => (n * 7919) % 13),
+    users: Object.fromEntries(range(size).map((n) => [`user${n}`, { n }])),
+    byId: Object.fromEntries(range(size).map((n) => [2 * n, n])),
     text: range(10_000).join("\n"),
   });
 
@@ -191,11 +85,14 @@ describe("the change that is logged", () => {
   });
 
   test("shares the records that have only moved with the previous state", () => {
-    const before = canonicalJson("state", large().records) as readonly unknown[];
-    const after = canonicalJson("state", before.slice(1), before as never) as readonly unknown[];
-    expect(after.every((record, at) => record === before[at + 1])).toBe(true);
+    const { follower, execute } = pair(large());
+    const before = follower.state.records;
+    execute((state) => void Object.assign(state, { records: state.records.slice(1) }));
+    expect(follower.state.records.filter((record, at) => record === before[at + 1])).toHaveLength(size - 1);
   });
+});
 
+describe("the change that is logged", () => {
   test("has a limit, beyond which the command is rejected", () => {
     const { follower, execute } = pair({ texts: [] as string[] });
     const text = "x".repeat(CHANGE_BYTES_MAX / 8);

@@ -50,6 +50,6 @@ export function comparedState(
     replacedAt: () => own.commandNames?.commandsEndIndex ?? 0,
     capture: () =>
       isShared() ? [captureStore(), ["machine", new CheckedStateMachine(own).snapshot()]] : [captureStore()],
-    bytes: () => Math.max(store.footprint().bytes, snapshots.latest?.bytes ?? 0),
+    bytes: () => Math.max(store.footprint().bytes, own.commandNames?.stateBytes ?? 0, snapshots.latest?.bytes ?? 0),
   };
 }
