@@ -1,31 +1,34 @@
 /**
- * A seat map that changes in every browser when somebody books a seat. A live query feeds server-sent events.
+ * A seat map that changes in every browser when somebody books a seat. A live query feeds server-sent events, and
+ * `seat-map.html` shows them.
  *
  *     npx graft cluster --port 4222 --state-machine examples/seat-map-machine.js
  *     node examples/seat-map.js        in another terminal, and open http://127.0.0.1:3000 twice
+ *
+ * `PORT` sets the port of the web server, and `NATS_URL` the address of NATS (by default nats://127.0.0.1:4222).
  */
 import { once } from "node:events";
+import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { connect } from "graft-ts/client";
 
-const PAGE = `<!doctype html><title>Seats</title><body><script>
-new EventSource("/seats").onmessage = ({ data }) =>
-  document.body.replaceChildren(...Object.entries(JSON.parse(data)).map(([seat, state]) =>
-    Object.assign(document.createElement("button"), {
-      textContent: seat,
-      disabled: state !== "free",
-      onclick: () => fetch("/seats/" + seat, { method: "POST" }),
-    })));
-</script>`;
+const PAGE = readFileSync(new URL("./seat-map.html", import.meta.url));
 
 const graft = await connect({ cluster: "graft" });
 const hall = graft.machine();
+
+// A live query waits in silence while the cluster cannot be reached. Ending the streams tells the browsers.
+const streams = new Set();
+graft.on("state", ({ state }) => {
+  if (state !== "ready") for (const response of streams) response.destroy();
+});
 
 async function sendSeats(response) {
   const left = new AbortController();
   const { signal } = left;
   response.on("close", () => left.abort());
-  response.setHeader("content-type", "text/event-stream");
+  // Without the second header, nginx holds the events back until its buffer is full.
+  response.writeHead(200, { "content-type": "text/event-stream", "x-accel-buffering": "no" }).flushHeaders();
   for await (const seats of hall.watch.seatMap(undefined, { signal }))
     if (!response.write(`data: ${JSON.stringify(seats)}\n\n`)) await once(response, "drain", { signal });
 }
@@ -33,10 +36,13 @@ async function sendSeats(response) {
 const server = createServer(async ({ method, url }, response) => {
   try {
     if (method === "POST" && url.startsWith("/seats/")) await hall.commands.book(url.slice("/seats/".length));
-    else if (url === "/seats") await sendSeats(response);
-    else response.setHeader("content-type", "text/html").write(PAGE);
+    else if (url === "/seats") {
+      streams.add(response);
+      await sendSeats(response).finally(() => streams.delete(response));
+    } else response.setHeader("content-type", "text/html").write(PAGE);
   } catch (error) {
     if (error.name !== "AbortError") console.error(error.message);
+    // After any other error, the booking may or may not have been made.
     response.statusCode = error.code === "MACHINE_REJECTED" ? 409 : 503;
   }
   response.end();

@@ -1,18 +1,16 @@
 /** The seat map of docs/state-machines.md, run as a process of its own. */
 import { createInterface } from "node:readline";
 import { Readable } from "node:stream";
-import { expect, onTestFinished, test } from "vitest";
-import { startCluster } from "../../src/lab/cluster/cluster.ts";
+import { expect, test } from "vitest";
 import { read } from "../docs/pages.ts";
-import { eventually } from "../support/eventually.ts";
-import { STEADY } from "../support/live-cluster.ts";
-import { Program } from "../support/program.ts";
+import { startSeatMap } from "./seat-map.ts";
 
 /** Opens the stream of events as a browser does. `taken` resolves to the seats that the next event shows as taken. */
 async function browse(address: string) {
   const leave = new AbortController();
   const response = await fetch(`${address}/seats`, { signal: leave.signal });
   expect(response.headers.get("content-type")).toBe("text/event-stream");
+  expect(response.headers.get("x-accel-buffering")).toBe("no");
   const lines = createInterface({ input: Readable.fromWeb(response.body) })[Symbol.asyncIterator]();
   async function taken() {
     const { value: data } = await lines.next();
@@ -30,14 +28,7 @@ async function browse(address: string) {
 }
 
 test("seat-map.js sends each booking to all browsers, refuses a seat that is taken, and exits on SIGTERM", async () => {
-  const stateMachine = new URL("../../examples/seat-map-machine.js", import.meta.url);
-  const cluster = await startCluster({ size: 1, stateMachine, timing: STEADY, logLevel: "silent" });
-  onTestFinished(() => cluster.close());
-  await cluster.waitForLeader();
-  const NATS_URL = (await cluster.access()).nats.servers.join();
-  const program = new Program("examples/seat-map.js", [], { NATS_URL, PORT: "0" });
-  const address = await eventually(() => program.lines[0] ?? expect.fail("the server does not listen"));
-  const book = async (seat: string) => (await fetch(`${address}/seats/${seat}`, { method: "POST" })).status;
+  const { program, address, book } = await startSeatMap();
   expect(await (await fetch(address)).text()).toContain('new EventSource("/seats")');
 
   const first = await browse(address);
