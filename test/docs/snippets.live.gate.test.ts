@@ -12,6 +12,11 @@ const VARIABLES = {
   graft: 'import("graft-ts").Graft',
   node: 'import("graft-ts").RaftNode',
   definition: 'typeof import("./stock-machine.ts").default',
+  inventory: 'import("graft-ts").MachineClient<typeof import("./inventory-machine.ts").default>',
+  items: "{ sku: string; name: string; count: number }[]",
+  ...Object.fromEntries(
+    ["EXPIRED_AT_ONCE", "LOW_STOCK", "PAGE_ROWS", "RESERVATION_MS"].map((name) => [name, "number"]),
+  ),
   signal: "AbortSignal",
   shutdown: "AbortSignal",
   z: `{
@@ -41,10 +46,9 @@ const VARIABLES = {
 
 /** These names stand for the reader's own code. */
 const PLACEHOLDERS =
-  `applyAll callVendor charge db hall handle listener migrate nextJob nextMail onLeaderChange pay refreshCache replaceAll
-  route sellTea send sendInvoices sendMails sendNextInvoice sendNextMail sendReport serve showLeaderBadge sweep`.split(
-    /\s+/,
-  );
+  `applyAll callVendor changeStock charge db hall handle listener migrate nextJob nextMail onLeaderChange pay
+  refreshCache replaceAll route sellTea send sendInvoices sendMails sendNextInvoice sendNextMail sendReport serve
+  showLeaderBadge sweep`.split(/\s+/);
 
 /** The examples of the API reference name these types without importing them. */
 const TYPES = ["NatsSource", "NodeHandle", "PositionHooks", "Timing"];
@@ -78,6 +82,8 @@ function errorsOf(snippets: readonly (readonly [string, string])[], base: string
     ...Object.entries(VARIABLES).map(([name, type]) => `const ${name}: ${type};`),
     ...PLACEHOLDERS.map((name) => `const ${name}: any;`),
     ...TYPES.map((name) => `type ${name} = import("graft-ts").${name};`),
+    'type State = ReturnType<typeof import("./inventory-machine.ts").default.initial>;',
+    'type Amount = State["reservations"][string];',
   ];
   const paths = {
     "graft-ts": [join(ROOT, "src/index.ts")],
@@ -93,7 +99,8 @@ function errorsOf(snippets: readonly (readonly [string, string])[], base: string
     ["package.json", '{ "type": "module" }'],
   ] as const;
   for (const [name, text] of files) writeFileSync(join(folder, name), text);
-  copyFileSync(join(ROOT, "examples/stock-machine.ts"), join(folder, "stock-machine.ts"));
+  for (const name of ["stock-machine.ts", "inventory-machine.ts"])
+    copyFileSync(join(ROOT, "examples", name), join(folder, name));
   symlinkSync(join(ROOT, "node_modules"), join(folder, "node_modules"), "junction");
   // Only errors in the snippets count. The source code has its own type check, with other options.
   return tsc(folder, "--pretty", "false")
