@@ -17,7 +17,7 @@ const BATCH = 1000;
 const ENTRIES_MAX = 2_000_000;
 const IDS = ["n1", "n2", "n3"];
 
-/** `add` puts the entry `n` into the state, and `run` is the measured command. Its `n` is scattered over the entries. */
+/** `add` puts the entry `n` into the state, and `run` is the measured command. Its `n` names any of the entries. */
 const HANDLERS = {
   counter: { add: "", run: "state.n += 1" },
   map: { add: 'state.users["user" + n] = { visits: 0 }', run: 'state.users["user" + n].visits += 1' },

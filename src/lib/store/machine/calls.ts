@@ -15,15 +15,13 @@ import { DraftScope } from "./draft-scope.ts";
 import { encodeMachineResult, RESULT_BYTES_MAX, type Rejection, type RejectionCause } from "./format.ts";
 import { hostErrorIn } from "./host-error.ts";
 import { canonicalOrAbsent, type Json, NotJson } from "./json.ts";
-import { withoutProxy, withoutViews } from "./views.ts";
+import { withSecondRun } from "./second-run.ts";
+import { withoutProxy } from "./views.ts";
 
 export type Handler = (state: unknown, input: unknown) => unknown;
 
 /** The longest text of a rejection. It is limited, because sessions store results. */
 const REASON_CHARACTERS_MAX = 1024;
-
-/** The engine's errors that only a proxy causes. Its cloning refuses any proxy without calling a trap. */
-const PROXY_ERROR = /could not be cloned|' on proxy: /;
 
 const USED_IMMER = "Immer cannot work on the state: give it a copy, as in JSON.parse(JSON.stringify(value))";
 
@@ -80,21 +78,11 @@ function effectOf(handler: Handler, state: Json, input: unknown, drafts: DraftSc
 /** Runs a query, and returns its encoded result. The state is frozen, so the handler cannot change it. */
 export function runQuery(handler: Handler, state: Json, input: unknown): Uint8Array {
   try {
-    return accepted(queried(handler, state, input));
+    const query = (seen: Json): Json | undefined =>
+      canonicalOrAbsent("result", synchronous("handler", handler(seen, input)), withoutProxy);
+    return accepted(withSecondRun(state, query));
   } catch (error) {
     return encodeMachineResult(rejectionOf(error));
-  }
-}
-
-/** A query has no effect. So if it may have failed on a view, it runs again on a plain copy. */
-function queried(handler: Handler, state: Json, input: unknown): Json | undefined {
-  const run = (seen: Json): Json | undefined =>
-    canonicalOrAbsent("result", synchronous("handler", handler(seen, input)), withoutProxy);
-  try {
-    return run(state);
-  } catch (error) {
-    if (!PROXY_ERROR.test(reasonOf(error))) throw error;
-    return run(withoutViews(state));
   }
 }
 

@@ -80,6 +80,6 @@ export class ObjectBuilder {
   finish(): Json {
     if (this.#isEqual && this.#count === this.#knownProperties?.size) return this.#known as Json;
     if (this.#table !== null) return this.#containers.ofTable(this.#table.finish());
-    return Object.freeze(this.#plain ?? this.#containers.emptyObject(undefined));
+    return Object.freeze(this.#plain ?? this.#containers.emptyObject(""));
   }
 }

@@ -5,6 +5,7 @@
  * Invariant: no container ever changes, and its form shows neither in a snapshot nor in a delta.
  */
 import { isJsonArray, type Json } from "./json.ts";
+import { indexIn, NO_INDEX } from "./properties.ts";
 import { itemsOf, type Rope, RopeBuilder, sizeOf } from "./rope.ts";
 import { type Table, TableBuilder } from "./table.ts";
 import { arrayView, objectView } from "./views.ts";
@@ -20,7 +21,7 @@ const RECENT_KEYS_MAX = 64;
 export class Containers {
   readonly plainItemsMax: number;
   /** The first keys of the latest new objects. */
-  readonly #recentKeys = new Set<string | undefined>();
+  readonly #recentKeys = new Set<string>();
 
   /** The simulator and the tests pass a low limit, so that small states reach the trees. */
   constructor(plainItemsMax = PLAIN_ITEMS_MAX) {
@@ -30,9 +31,11 @@ export class Containers {
   /**
    * Returns an empty object without a prototype, which will begin with `firstKey`. The engine makes a hash table of
    * `Object.create(null)`. That suits a map by ids, but a record is four times smaller as an ordinary object, and
-   * quicker to build and to read. Only records repeat their first key. A wrong choice costs nothing but time and memory.
+   * quicker to build and to read. Only records repeat their first key. A wrong choice costs only time and memory.
    */
-  emptyObject(firstKey: string | undefined): Record<string, Json> {
+  emptyObject(firstKey: string): Record<string, Json> {
+    // With a key such as 404, an ordinary object would reserve a slot for each smaller number. Such keys come first.
+    if (indexIn(firstKey) !== NO_INDEX) return Object.create(null);
     if (this.#recentKeys.has(firstKey)) return Object.setPrototypeOf({}, null);
     if (this.#recentKeys.size === RECENT_KEYS_MAX) this.#recentKeys.clear();
     this.#recentKeys.add(firstKey);
@@ -49,7 +52,7 @@ export class Containers {
       for (const key of keys) table.add(key, this.copyOf(value[key] ?? null));
       return objectView(table.finish());
     }
-    const object = this.emptyObject(keys[0]);
+    const object = this.emptyObject(keys[0] ?? "");
     for (const key of keys) object[key] = this.copyOf(value[key] ?? null);
     return Object.freeze(object);
   }
@@ -73,7 +76,7 @@ export class Containers {
 
   ofTable(table: Table): Json {
     if (table.size > this.plainItemsMax) return objectView(table);
-    const object = this.emptyObject(table.keyAt(0));
+    const object = this.emptyObject(table.keyAt(0) ?? "");
     for (const { key, value } of itemsOf(table.entries.rope)) object[key] = value;
     return Object.freeze(object);
   }

@@ -92,7 +92,8 @@ function changedRope(view: readonly Json[], pieces: Pieces, containers: Containe
 }
 
 function changedObject(before: Properties, pieces: Pieces, containers: Containers): Json {
-  const after = containers.emptyObject(before.keyAt(0));
+  const [first] = pieces;
+  const after = containers.emptyObject(String(first?.[0] === "n" ? first[1][0] : before.keyAt(first?.[1] ?? 0)));
   let size = 0;
   function add(key: string | undefined, value: Json | undefined): void {
     after[present(key)] = present(value);

@@ -6,9 +6,9 @@ import { inspect } from "node:util";
  * and prints its target, so the target says how to print the proxy.
  */
 export function emptyTarget(isArray: boolean): object {
-  const target: Record<symbol, unknown> = isArray ? [] : Object.setPrototypeOf({}, null);
-  target[inspect.custom] = printed;
-  return target;
+  const target = isArray ? [] : Object.setPrototypeOf({}, null);
+  // The format %o prints the target itself. A copy that had this property too would be printed without end.
+  return Object.defineProperty(target, inspect.custom, { value: printed, configurable: true });
 }
 
 function printed(this: object): object {

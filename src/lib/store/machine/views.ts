@@ -6,7 +6,7 @@
  * copies its items into its target, freezes that, and lets the engine answer.
  */
 import { inspect } from "node:util";
-import { type CanonicalObject, isJsonArray, type Json } from "./json.ts";
+import type { CanonicalObject, Json } from "./json.ts";
 import { indexIn, NO_INDEX, PlainProperties, type Properties } from "./properties.ts";
 import { arrayKeys, emptyTarget, itemDescriptor, lengthDescriptor, positionIn } from "./proxy-parts.ts";
 import { itemsOf, type Rope, RopeReader } from "./rope.ts";
@@ -47,8 +47,32 @@ function assignAll(object: Record<string, Json>, table: Table): object {
   return object;
 }
 
+/** A read through a trap takes up to 20 times as long. So many reads of each item cost more than a plain copy. */
+const READS_PER_ITEM_MAX = 4;
+
+/** One run of a query on views. */
+export interface ViewedRun {
+  isAbandoned: boolean;
+}
+
+let runningQuery: ViewedRun | null = null;
+
+/** Calls `read`. A view that it reads very often marks `run` as abandoned, and throws to end it. */
+export function limitingReads<Result>(run: ViewedRun, read: () => Result): Result {
+  runningQuery = run;
+  try {
+    return read();
+  } finally {
+    runningQuery = null;
+  }
+}
+
+const ABANDONED = new Error("this run of the query is abandoned, and the query will run again on a plain copy");
+
 abstract class View implements ProxyHandler<object> {
   #isFilled = false;
+  #lastRun: ViewedRun | null = null;
+  #readsInRun = 0;
 
   protected abstract describe(key: string | symbol): PropertyDescriptor | undefined;
   protected abstract fill(target: object): void;
@@ -81,6 +105,15 @@ abstract class View implements ProxyHandler<object> {
     return Reflect.preventExtensions(this.#filled(target));
   }
 
+  protected countRead(size: number): void {
+    if (runningQuery === null) return;
+    this.#readsInRun = this.#lastRun === runningQuery ? this.#readsInRun + 1 : 1;
+    this.#lastRun = runningQuery;
+    if (this.#readsInRun <= READS_PER_ITEM_MAX * size) return;
+    runningQuery.isAbandoned = true;
+    throw ABANDONED;
+  }
+
   #filled(target: object): object {
     if (this.#isFilled) return target;
     // The handler's stack may run out at any of these steps. The next call then begins again.
@@ -101,6 +134,7 @@ class ObjectView extends View {
   }
 
   get(_: object, key: string | symbol): Json | undefined {
+    this.countRead(this.#table.size);
     return typeof key === "string" ? this.#table.get(key) : undefined;
   }
 
@@ -139,8 +173,9 @@ class ArrayView extends View {
   get(_: object, key: string | symbol, receiver: unknown): unknown {
     if (key === "length") return this.elements.size;
     const index = indexIn(key);
-    if (index !== NO_INDEX) return this.elements.at(index);
-    return ARRAY_METHODS.get(key) ?? Reflect.get(Array.prototype, key, receiver);
+    if (index === NO_INDEX) return ARRAY_METHODS.get(key) ?? Reflect.get(Array.prototype, key, receiver);
+    this.countRead(this.elements.size);
+    return this.elements.at(index);
   }
 
   has(_: object, key: string | symbol): boolean {
@@ -218,37 +253,3 @@ const ARRAY_METHODS: ReadonlyMap<string | symbol, Method> = new Map([
     }),
   ),
 ]);
-
-/** The copy of a smaller container is not kept, because a large state has very many of them. */
-const KEPT_ITEMS_MIN = 32;
-
-const plainCopies = new WeakMap<object, Json>();
-
-/**
- * Returns `value` with a plain copy in place of each view, for native code such as `structuredClone`. A view inside it
- * is copied only when it is read, so a query does not pay for the large containers that it ignores.
- */
-export function withoutViews(value: Json): Json {
-  if (typeof value !== "object" || value === null) return value;
-  const kept = plainCopies.get(value);
-  if (kept !== undefined) return kept;
-  const source = withoutProxy(value) as CanonicalObject;
-  const keys = Object.keys(source);
-  let copy = source;
-  for (const key of keys) {
-    const replacement = replacementOf(source[key] ?? null);
-    if (replacement === null) continue;
-    if (copy === source) copy = isJsonArray(source) ? [...source] : Object.assign(Object.create(null), source);
-    Object.defineProperty(copy, key, replacement);
-  }
-  if (keys.length >= KEPT_ITEMS_MIN || source !== value) plainCopies.set(value, copy);
-  return Object.freeze(copy);
-}
-
-/** Returns null if `item` holds no view. */
-function replacementOf(item: Json): PropertyDescriptor | null {
-  if (typeof item !== "object" || item === null) return null;
-  if (isView(item)) return { get: () => withoutViews(item) };
-  const value = withoutViews(item);
-  return value === item ? null : { value };
-}

@@ -1,4 +1,4 @@
-/** Random commands and queries do the same on a typed state machine as on plain objects, whatever form its state has. */
+/** Random commands and queries do the same on a typed state machine as on plain objects, in any form of its state. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { jsonBytesOf } from "../../../../src/lib/store/machine/diff.ts";
@@ -134,7 +134,9 @@ async function compare(initials, limits, numRuns) {
       expect(execute((state) => void seen.push(...steps.map((step) => perform(state, step))))).toEqual({ ok: true });
       expect(seen.splice(0)).toEqual(steps.map((step) => perform(plain, step)));
       if (steps[0].kind % 5 === 0) await follower.restore(follower.snapshot());
-      expect(query((state) => void seen.push(...steps.map((step) => read(state, step))))).toEqual({ ok: true });
+      expect(query((state) => void seen.splice(0, Infinity, ...steps.map((step) => read(state, step))))).toEqual({
+        ok: true,
+      });
       expect(seen.splice(0)).toEqual(steps.map((step) => read(plain, step)));
       expect([textOf(follower.state), textOf(before.state)]).toEqual([textOf(plain), before.text]);
       expect(follower.stateBytes).toBe(jsonBytesOf(plain));

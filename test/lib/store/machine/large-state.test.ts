@@ -1,7 +1,8 @@
 /** What a large state costs, counted in items that are touched, and what handlers can tell of its form. */
 import assert from "node:assert";
-import { inspect } from "node:util";
-import { deserialize, serialize } from "node:v8";
+import { format, inspect } from "node:util";
+import { deserialize, serialize, setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
 import { current, isDraft, produce } from "immer";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { z } from "zod";
@@ -157,6 +158,48 @@ test("a query that clones one large container does not copy the others", () => {
   const freeze = vi.spyOn(Object, "freeze");
   expect(query((state) => structuredClone(state.small).length)).toEqual({ ok: true, value: 2000 });
   expect(Math.max(...freeze.mock.calls.map(([frozen]) => Object.keys(frozen).length))).toBe(2000);
+});
+
+test.each([
+  ["an array", ({ list }, n) => list[n].id],
+  ["an object", ({ map }, n) => map[`k${n}`].id],
+])("a query that reads %s again and again gets a plain copy, even if it catches errors", (_, idAt) => {
+  const { query } = pair(stateOf(1100));
+  const counted = countItems();
+  function sumOfIds(state) {
+    let sum = 0;
+    try {
+      for (let read = 0; read < 100 * 1100; read += 1) sum += idAt(state, read % 1100);
+    } catch {
+      return -1;
+    }
+    return sum;
+  }
+  expect(query(sumOfIds)).toEqual({ ok: true, value: 100 * 550 * 1099 });
+  expect(counted()).toBeLessThan(10 * 1100);
+});
+
+test("many queries that each scan once run once", () => {
+  const { query } = pair(stateOf(1100));
+  const handler = vi.fn(({ map }) => Object.values(map).length);
+  for (let run = 0; run < 10; run += 1) query(handler);
+  expect(handler).toHaveBeenCalledTimes(10);
+});
+
+test("the format %o prints a draft and a view without overflowing the stack", () => {
+  const { execute, query } = pair(stateOf(1100));
+  const prints = ({ map }) => format("%o", map).length > 0;
+  expect([execute(prints), query(prints)]).toEqual(Array(2).fill({ ok: true, value: true }));
+});
+
+test("small objects with numbers as keys reserve no room for the numbers between them", () => {
+  const { execute } = pair({ counters: range(2000).map(() => ({ total: 0 })) });
+  setFlagsFromString("--expose-gc");
+  const heapBytes = () => runInNewContext("gc")() ?? process.memoryUsage().heapUsed;
+  const before = heapBytes();
+  execute(({ counters }) => counters.map((counter) => Object.assign(counter, { 200: 1, 900: 1 })).length);
+  expect((heapBytes() - before) / 2000).toBeLessThan(3000);
+  expect(execute(({ counters }) => counters[5][900])).toMatchObject({ value: 1 });
 });
 
 test("a query that throws its own error runs once", () => {
