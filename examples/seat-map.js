@@ -23,6 +23,11 @@ graft.on("state", ({ state }) => {
   if (state !== "ready") for (const response of streams) response.destroy();
 });
 
+// A browser cannot tell a quiet stream from a dead one, so each stream gets a sign of life.
+setInterval(() => {
+  for (const response of streams) if (!response.writableNeedDrain) response.write("event: alive\ndata\n\n");
+}, 10_000).unref();
+
 async function sendSeats(response) {
   const left = new AbortController();
   const { signal } = left;
@@ -42,8 +47,8 @@ const server = createServer(async ({ method, url }, response) => {
     } else response.setHeader("content-type", "text/html").write(PAGE);
   } catch (error) {
     if (error.name !== "AbortError") console.error(error.message);
-    // After any other error, the booking may or may not have been made.
-    response.statusCode = error.code === "MACHINE_REJECTED" ? 409 : 503;
+    if (error.code === "MACHINE_REJECTED") response.statusCode = error.values.errorCode === "TAKEN" ? 409 : 400;
+    else response.statusCode = 503; // The booking may or may not have been made.
   }
   response.end();
 });

@@ -13,9 +13,9 @@ async function browse(address: string) {
   expect(response.headers.get("x-accel-buffering")).toBe("no");
   const lines = createInterface({ input: Readable.fromWeb(response.body) })[Symbol.asyncIterator]();
   async function taken() {
-    const { value: data } = await lines.next();
-    const { value: end } = await lines.next();
-    expect([data.slice(0, 6), end]).toEqual(["data: ", ""]);
+    let data = "";
+    while (!data.startsWith("data: ")) data = (await lines.next()).value;
+    expect((await lines.next()).value).toBe("");
     const seats = JSON.parse(data.slice(6));
     return Object.keys(seats).filter((seat) => seats[seat] === "taken");
   }
@@ -38,7 +38,7 @@ test("seat-map.js sends each booking to all browsers, refuses a seat that is tak
 
   const second = await browse(address);
   expect(await second.taken()).toEqual(["A2"]);
-  expect([await book("A2"), await book("B1")]).toEqual([409, 200]);
+  expect([await book("A2"), await book("Z9"), await book("B1")]).toEqual([409, 400, 200]);
   for (const browser of [first, second]) expect(await browser.taken()).toEqual(["A2", "B1"]);
 
   await first.close();

@@ -39,7 +39,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")("the seat map
     await seat(winner, "A1").dblclick();
     await expectBookings(winner, "A1 is booked for you.");
     await (await held).continue();
-    await expectBookings(loser, "A1 was taken by somebody else.");
+    await expectBookings(loser, "A1 was already taken.");
     await expect.poll(() => seat(loser, "A1").isDisabled()).toBe(true);
     expect(
       await loser.evaluate("[document.activeElement.textContent, document.body.scrollWidth <= innerWidth]"),
@@ -70,6 +70,19 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")("the seat map
     await setHidden(false);
     await expectStatus(page, "");
     expect(await seat(page, "A2").isDisabled()).toBe(true);
+  });
+
+  test("says that the map is not current while the web server is frozen", async () => {
+    const { address, program } = await startSeatMap();
+    const page = await open(address);
+    await page.clock.install();
+    await page.reload();
+    await expectStatus(page, "");
+    program.signal("SIGSTOP");
+    await page.clock.fastForward(26_000);
+    await expectStatus(page, NOT_CURRENT);
+    program.signal("SIGCONT");
+    await expectStatus(page, "");
   });
 
   test("says that the map is not current while the web server cannot reach the cluster", async () => {

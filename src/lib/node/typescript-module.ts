@@ -13,9 +13,9 @@ import { isInstanceOf } from "../thrown-value.ts";
 export const isTypeScript = (url: string): boolean => /\.[cm]?tsx?([?#].*)?$/.test(url);
 
 export const TYPESCRIPT_ADVICE =
-  'To load TypeScript, run the application with tsx (NODE_OPTIONS="--import tsx" under a test runner), ' +
-  "or with Node 22.18 or later, only syntax that Node can strip, and relative imports that end in .ts. " +
-  "Or compile the module and pass the .js file";
+  "To load TypeScript, use Node 22.18 or later, only syntax that Node can strip, and relative imports that end in .ts. " +
+  "Or compile the module and pass the .js file. " +
+  'Or run the application with tsx (NODE_OPTIONS="--import tsx" under a test runner)';
 
 const TYPES_FAILED = /^ERR_(UNKNOWN_FILE_EXTENSION|\w*TYPESCRIPT\w*|\w*TYPE_STRIPPING)$/;
 /** Node refuses imports that compilers accept: "./a.js" or "./a" for a.ts, an alias, a folder, or plain JSON. */
