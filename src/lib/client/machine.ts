@@ -65,7 +65,8 @@ export interface MachineClient<Definition extends MachineDefinition> {
   /**
    * Each method yields the current result of its query, and then each different result. A slow consumer skips to the
    * newest. The iteration waits while the cluster cannot be reached, and ends with `signal` or with the client. It
-   * throws what the query throws, and LIMIT_EXCEEDED at the limit `watchers`.
+   * throws what the query throws, and LIMIT_EXCEEDED at the limit `watchers`. It also throws if the query has failed
+   * three times although the cluster has answered in between, as a query does that deposes each leader.
    * @example
    * const stock = graft.machine<typeof definition>();
    * for await (const left of stock.watch.left("tea", { signal })) console.log(left);

@@ -7,7 +7,6 @@
  * - A result counts for the version that had arrived when its query was sent. So no change is missed.
  * - A query is linearizable, and is sent after the previous result has arrived. So results never go back in time.
  */
-import { linkSignals } from "../../platform/signals.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { resultDigest } from "../../wire/client-codec.ts";
 import { HOLD_MS, hasCode, isTemporary } from "../calls/store-access.ts";
@@ -21,6 +20,11 @@ import { SharedRequest } from "./shared-request.ts";
 
 /** The leader answers a client that knows no version at once, and takes no place under the limit `watchers` for it. */
 const NO_VERSION = "";
+
+/** A live query throws when its query has failed this often in a row, although the cluster has answered in between. */
+const FAILURES_MAX = 3;
+
+const isOverloaded = (error: unknown): boolean => hasCode(error, "OVERLOADED");
 
 interface Answer {
   readonly version: string;
@@ -39,6 +43,8 @@ export class LiveQueries {
   #notice = { version: NO_VERSION, index: 0 };
   /** The held read. The leader keeps it even if it is abandoned, so a new live query joins it in any case. */
   #observation: SharedRequest<void> | null = null;
+  /** The read by which the live queries whose queries have failed learn that the cluster answers. */
+  #probe: SharedRequest<void> | null = null;
   /** The number of held reads that have had a place under the limit `watchers`, and were answered. */
   #placesHad = 0;
   #wasRefused = false;
@@ -57,21 +63,18 @@ export class LiveQueries {
   async *follow(query: Uint8Array, signals: readonly (AbortSignal | undefined)[]): AsyncGenerator<Uint8Array, void> {
     const { store, monitor, closing } = this.#context;
     if (this.#client.namespace !== DEFAULT_NAMESPACE) throw machineUnavailable(this.#client.namespace);
-    const { signal, unlink } = linkSignals(...signals, closing);
+    const { signal, close } = monitor.openWatch(...signals, closing);
     const placesBefore = this.#placesHad;
     // The client gives up its place with each notice. So a live query that has had one waits for a free place.
     const mayPass = (error: unknown): boolean =>
       isTemporary(error) || (hasCode(error, "LIMIT_EXCEEDED") && this.#placesHad > placesBefore);
     let version = NO_VERSION;
     let knownDigest: Uint8Array | undefined;
-    monitor.hasEndlessCall = true;
-    monitor.counts.watches += 1;
     try {
       for (;;) {
         while (version === this.#notice.version)
           await store.persist(() => this.#noticeAfter(version, signal), signal, mayPass);
-        const rounds = knownDigest === undefined ? this.#firstRounds : this.#laterRounds;
-        const answer: Answer = await store.persist(() => rounds.ask({ query, knownDigest }, signal), signal);
+        const answer: Answer = await this.#answerTo({ query, knownDigest }, signal);
         signal.throwIfAborted();
         version = answer.version;
         knownDigest = answer.digest;
@@ -80,9 +83,38 @@ export class LiveQueries {
     } catch (error) {
       if (!signal.aborted) throw error;
     } finally {
-      monitor.counts.watches -= 1;
-      unlink();
+      close();
     }
+  }
+
+  /**
+   * Asks a query, and waits through an outage. The query itself may be the cause of the outage, because one that
+   * outlasts the election timeout deposes each leader that runs it. So after a failure it is sent again only when the
+   * cluster has answered another read, and only a few times. A query that is refused as OVERLOADED has not run.
+   */
+  async #answerTo(question: Question, signal: AbortSignal): Promise<Answer> {
+    const { store } = this.#context;
+    const rounds = question.knownDigest === undefined ? this.#firstRounds : this.#laterRounds;
+    for (let attempt = 1; ; attempt += 1) {
+      try {
+        return await store.persist(() => rounds.ask(question, signal), signal, isOverloaded);
+      } catch (error) {
+        if (!isTemporary(error) || attempt === FAILURES_MAX) throw error;
+      }
+      await store.persist(() => this.#reachCluster(signal), signal);
+    }
+  }
+
+  /** Resolves when the cluster has answered a read that runs no handler. */
+  #reachCluster(signal: AbortSignal): Promise<void> {
+    if (this.#probe?.abandoned.aborted === false) return this.#probe.join(signal);
+    const probe = new SharedRequest<void>();
+    this.#probe = probe;
+    const reaching = this.#context.store.reachMajority({ signal: probe.abandoned }).finally(() => {
+      if (this.#probe === probe) this.#probe = null;
+    });
+    void probe.settleWith(reaching);
+    return probe.join(signal);
   }
 
   /** Resolves when the held read has ended, or at once if `version` is outdated. The version may still be the same. */

@@ -2,6 +2,7 @@
 
 import { type ErrorCode, type GraftError, isGraftError } from "../../errors.ts";
 import { type ListenerOwner, Listeners, type ListenersOf } from "../../platform/listeners.ts";
+import { linkSignals, onAbort } from "../../platform/signals.ts";
 import { emitWarning } from "../../platform/stderr.ts";
 import { thrownText } from "../../platform/thrown-text.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
@@ -157,6 +158,24 @@ export class ClientMonitor {
 
   get state(): ClientState {
     return this.#current.state;
+  }
+
+  /**
+   * Counts a watch or a live query as open, until `close` is called or one of `signals` aborts. A generator that nobody
+   * reads never reaches its `finally`, so the count cannot wait for that. `signal` aborts with the first of `signals`.
+   */
+  openWatch(...signals: (AbortSignal | undefined)[]): { signal: AbortSignal; close(): void } {
+    const { signal, unlink } = linkSignals(...signals);
+    this.hasEndlessCall = true;
+    this.counts.watches += 1;
+    let isOpen = true;
+    const close = (): void => {
+      if (isOpen) this.counts.watches -= 1;
+      isOpen = false;
+      unlink();
+    };
+    onAbort(signal, close);
+    return { signal, close };
   }
 
   stats(): ClientStats {

@@ -1,6 +1,7 @@
 /** What the consumer of a live query sees, and what its client sends. */
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { SessionClient } from "../../../../src/lib/client/session/session-client.ts";
+import { GraftError } from "../../../../src/lib/errors.ts";
 import { deferred, follow } from "../simulated.ts";
 import { consume, withHalls } from "./halls.ts";
 
@@ -16,6 +17,12 @@ function holdNextAnswer() {
     return outcome;
   });
   return release;
+}
+
+/** Lets the next queries fail with these codes. */
+function failNextQueries(...codes: GraftError["code"][]) {
+  const query = vi.spyOn(SessionClient.prototype, "query");
+  for (const code of codes) query.mockRejectedValueOnce(new GraftError(code, "the query has failed"));
 }
 
 describe("results", () => {
@@ -231,7 +238,81 @@ describe("faults", () => {
   );
 });
 
+describe("a query that fails", () => {
+  test.each(["first", "second"])(
+    "a query that deposes each leader throws instead of its %s result, and the elections stop",
+    (which) =>
+      withHalls(async (sim) => {
+        const results = sim.hall().watch.count();
+        if (which === "second") await results.next();
+        await sim.hall().commands.book("a");
+        const query = vi.spyOn(SessionClient.prototype, "query");
+        sim.queryMs = 1500;
+        const seen = consume(results);
+        await sim.until(() => seen.end !== null, 60_000);
+        expect([seen.results, seen.end.code, query.mock.calls.length]).toEqual([[], "TIMED_OUT", 3]);
+        await sim.sleep(5000);
+        const { term } = (await sim.leader()).state;
+        await sim.sleep(15_000);
+        expect((await sim.leader()).state.term).toBe(term);
+      })(),
+  );
+
+  test(
+    "an outage counts as one failure however long it lasts, and the waiting live queries share one read",
+    withHalls(async (sim) => {
+      const { watch } = sim.hall();
+      await watch.count().next();
+      const start = sim.stopAll();
+      const all = [1, 2, 3].map((input) => consume(watch.count(input)));
+      await sim.sleep(6000);
+      const reads = vi.spyOn(SessionClient.prototype, "queryStore");
+      await sim.sleep(30_000);
+      expect(reads.mock.calls.length).toBeLessThanOrEqual(6);
+      start();
+      await sim.sleep(6000);
+      expect(all).toEqual(all.map(() => ({ results: [0], end: null })));
+    }),
+  );
+
+  test(
+    "the failures are counted anew after each answer",
+    withHalls(async (sim) => {
+      const { commands, watch } = sim.hall();
+      const results = watch.count();
+      for (const count of [0, 1, 2]) {
+        failNextQueries("TIMED_OUT", "NO_LEADER");
+        expect((await results.next()).value).toBe(count);
+        await commands.book("a");
+      }
+    }),
+  );
+
+  test(
+    "a query that an overloaded leader refuses does not count as a failure",
+    withHalls(async (sim) => {
+      failNextQueries("TIMED_OUT", "TIMED_OUT", "OVERLOADED", "OVERLOADED", "OVERLOADED");
+      expect((await sim.hall().watch.count().next()).value).toBe(0);
+    }),
+  );
+});
+
 describe("the end of an iteration", () => {
+  test(
+    "a live query or a watch that nobody reads counts as open only until its signal aborts",
+    withHalls(async (sim) => {
+      const { client, watch } = sim.hall();
+      const stop = new AbortController();
+      const all = [watch.count(1, stop), client.kv.watch({ signal: stop.signal })];
+      for (const results of all) await results.next();
+      expect(client.stats().watches).toBe(2);
+      stop.abort();
+      expect(client.stats().watches).toBe(0);
+      for (const results of all) expect((await results.next()).done).toBe(true);
+      expect(client.stats().watches).toBe(0);
+    }),
+  );
+
   test(
     "it throws what the query throws, and the client's other live queries go on",
     withHalls(async (sim) => {
