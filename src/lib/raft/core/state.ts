@@ -196,6 +196,11 @@ export interface Read {
 export interface Transfer {
   readonly to: NodeId;
   readonly startedMs: number;
+  /** The transfer ends by this time in any case. It follows from the syncs of the target. */
+  readonly latestMs: number;
+  /** When the leader's whole log was first committed during the transfer, or null. */
+  committedAtMs: number | null;
+  /** When the transfer ends, as of the last step. It is never after `latestMs`. */
   deadlineMs: number;
   /** TimeoutNow is sent only when the target has the whole log (thesis 3.10). */
   timeoutNowSent: boolean;

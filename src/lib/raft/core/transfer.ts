@@ -6,13 +6,11 @@
  * if none does in time, the transfer is abandoned.
  */
 
-import { contactOf, isResponsive } from "./contact.ts";
 import type { Cause } from "./effect.ts";
 import { successorOf } from "./extensions/succession.ts";
 import { HUNG_SYNC_MS, majoritySyncMs, ownSyncMs, reportedSyncMs } from "./extensions/sync-time.ts";
 import { becomeFollower } from "./follower.ts";
 import { lastPosition } from "./log.ts";
-import type { Progress } from "./progress.ts";
 import { memberOf } from "./quorum.ts";
 import { configurationIn, type Leader, type ServerState, type Transfer } from "./state.ts";
 import { answer, refuse, send, type Turn } from "./turn.ts";
@@ -39,45 +37,40 @@ export function transferLeadership(turn: Turn, requestId: number, to: NodeId | n
 /** The target must finish its current sync and one more. The third is a margin. */
 const CATCH_UP_SYNCS = 3;
 
+/** Returns the time of three syncs of `syncMs`, or the shortest election timeout if that is longer. */
+const catchUpMs = ({ timing }: ServerState, syncMs: number): number =>
+  Math.max(timing.electionTimeoutMinMs, CATCH_UP_SYNCS * Math.min(syncMs, HUNG_SYNC_MS));
+
 /**
- * Returns how long commands may wait for `target`. That is more than the longest election timeout only while the target
- * answers and a majority is slow, because every command then waits for such syncs anyway.
+ * Estimates how long a transfer that began now could wait for its target. A slow majority adds to the leader's own
+ * syncs, because it delays the commit of the log. A target whose single sync takes longer is not worth the attempt.
  */
-function allowedMs(state: ServerState, leader: Leader, target: Progress | undefined, nowMs: number): number {
-  const { electionTimeoutMaxMs } = state.timing;
-  if (target === undefined || !isResponsive(state, target, nowMs)) return electionTimeoutMaxMs;
-  const majorityMs = majoritySyncMs(state, leader, ownSyncMs(state, nowMs), nowMs);
-  return Math.max(electionTimeoutMaxMs, CATCH_UP_SYNCS * majorityMs);
+export function expectedWaitMs(state: ServerState, leader: Leader, nowMs: number): number {
+  const ownMs = ownSyncMs(state, nowMs);
+  return catchUpMs(state, Math.max(ownMs, majoritySyncMs(state, leader, ownMs, nowMs)));
+}
+
+export function newTransfer(state: ServerState, leader: Leader, to: NodeId, nowMs: number): Transfer {
+  const target = leader.progress.get(to);
+  const latestMs = nowMs + catchUpMs(state, target === undefined ? 0 : reportedSyncMs(target));
+  return { to, startedMs: nowMs, latestMs, committedAtMs: null, deadlineMs: latestMs, timeoutNowSent: false };
 }
 
 /**
- * Returns how long a transfer may take: the time that the target needs for its syncs, as far as commands may wait, and
- * at least the shortest election timeout.
+ * A transfer may hold commands for three of the leader's own syncs. That time counts from the moment at which the log
+ * is committed, because until then new commands would wait anyway.
  */
-export function transferTimeoutMs(state: ServerState, leader: Leader, to: NodeId | null, nowMs: number): number {
-  const target = leader.progress.get(to ?? successorOf(state, leader, nowMs) ?? "");
-  const neededMs = target === undefined ? 0 : CATCH_UP_SYNCS * Math.min(reportedSyncMs(target), HUNG_SYNC_MS);
-  return Math.max(state.timing.electionTimeoutMinMs, Math.min(neededMs, allowedMs(state, leader, target, nowMs)));
+function updateDeadline(state: ServerState, transfer: Transfer, nowMs: number): void {
+  if (state.commitIndex === lastPosition(state.log).index) transfer.committedAtMs ??= nowMs;
+  if (transfer.committedAtMs === null) return;
+  transfer.deadlineMs = Math.min(transfer.latestMs, transfer.committedAtMs + catchUpMs(state, ownSyncMs(state, nowMs)));
 }
 
-export const newTransfer = (state: ServerState, leader: Leader, to: NodeId, nowMs: number): Transfer => ({
-  to,
-  startedMs: nowMs,
-  deadlineMs: nowMs + transferTimeoutMs(state, leader, to, nowMs),
-  timeoutNowSent: false,
-});
-
-/**
- * Abandons a transfer whose time is up. A majority may have become fast since the transfer began, or the target may
- * have failed. So the time that commands may wait is counted anew, from the target's last answer, and can only
- * shorten the transfer.
- */
+/** Abandons a transfer whose time is up. */
 export function expireTransfer(state: ServerState, leader: Leader, nowMs: number): void {
   const { transfer } = leader;
   if (transfer === null) return;
-  const target = leader.progress.get(transfer.to);
-  const fromMs = Math.max(transfer.startedMs, target === undefined ? 0 : contactOf(target).silentSinceMs);
-  transfer.deadlineMs = Math.min(transfer.deadlineMs, fromMs + allowedMs(state, leader, target, nowMs));
+  updateDeadline(state, transfer, nowMs);
   if (nowMs >= transfer.deadlineMs) leader.transfer = null;
 }
 
@@ -98,7 +91,9 @@ export function stepDown(turn: Turn, leader: Leader, cause: Cause): void {
 
 export function driveTransfer(turn: Turn, leader: Leader): void {
   const { transfer } = leader;
-  if (transfer === null || transfer.timeoutNowSent) return;
+  if (transfer === null) return;
+  updateDeadline(turn.state, transfer, turn.nowMs);
+  if (transfer.timeoutNowSent) return;
   if (leader.progress.get(transfer.to)?.matchIndex !== lastPosition(turn.state.log).index) return;
   transfer.timeoutNowSent = true;
   send(turn, transfer.to, { type: "timeoutNow" });

@@ -171,7 +171,7 @@ export class Driver {
       // Start the write now, so that the disk works in parallel with the rest of the drain.
       persister.flush();
       this.#updateListener();
-      handovers.poll();
+      handovers.poll(nowMs);
       this.#logSettings();
       requests.expire(nowMs);
       typed?.afterDrain();

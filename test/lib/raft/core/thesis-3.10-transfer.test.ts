@@ -61,20 +61,26 @@ describe("thesis 3.10, leadership transfer: the leader", () => {
   });
 
   test.each([
-    [0, 0, 500],
-    [280, 0, 840],
-    [2_000, 0, 1_000],
-    [2_000, 600, 1_800],
-    [2_000, 5_000, 6_000],
-    [2_000, "unknown", 6_000],
-    [60_000, 60_000, 75_000],
-  ])("gives a successor with syncs of %s ms, beside a follower whose syncs are %s, %s ms", (ofB, ofC, limitMs) => {
+    // The syncs of the leader and of the successor, when the log is committed, and when the transfer ends.
+    [0, 0, 0, 500],
+    [0, 0, null, 500],
+    [0, 2_000, 0, 500],
+    [0, 2_000, 1_234, 1_734],
+    [0, 2_000, 5_900, 6_000],
+    [0, 2_000, null, 6_000],
+    [400, 2_000, 0, 1_200],
+    [400, 2_000, 100, 1_300],
+    [2_000, 280, 0, 840],
+    [0, 60_000, null, 75_000],
+  ])("with syncs of %s ms, a successor's of %s ms and a commit after %s ms, gives a transfer %s ms", (...row) => {
+    const [ownMs, syncMs, commitMs, limitMs] = row;
     const { state, nowMs } = leader();
+    persisted(state, nowMs);
+    Object.assign(state.disk, { lastSyncMs: ownMs, lastSyncAtMs: nowMs });
     const ack = heartbeatAck(1);
-    const report = (from, syncMs) => receiveFrom(state, from, 1, { ...ack, status: { ...ack.status, syncMs } }, nowMs);
-    report(b, ofB);
-    if (ofC !== "unknown") report(c, ofC);
+    receiveFrom(state, b, 1, { ...ack, status: { ...ack.status, syncMs } }, nowMs);
     handOver(state, "b", nowMs);
+    if (commitMs !== null) receiveFrom(state, c, 1, appendAck(1), nowMs + commitMs);
     expect(state.role.transfer.deadlineMs - nowMs).toBeCloseTo(limitMs);
   });
 

@@ -8,6 +8,8 @@ import { type Instance, NetworkRig } from "./network-rig.ts";
 import { utf8 } from "./rig.ts";
 
 const HUNG = 1e9;
+/** An application that runs no work. With one, a transfer is checked before it reaches the core. */
+const NO_WORK = { drainMs: 0, isRunning: () => false, isAwaited: () => false, setDraining: () => {} };
 
 /**
  * Starts a cluster with one node for each element of `syncMs`, the duration of that node's disk syncs. A test may
@@ -204,7 +206,7 @@ describe("a leader whose disk is much slower than the others", () => {
 });
 
 describe("a leader with a fast disk, under load,", () => {
-  test.each([[[1, 280, 280]], [[1, 1, 280]], [[1, 2_000, 2_000]], [[1, 1, 2_000, 2_000, 2_000]]])(
+  test.each([[[1, 280, 280]], [[1, 1, 200]], [[1, 2_000, 2_000]], [[1, 1, 2_000, 2_000, 2_000]]])(
     "hands over to the slow n3 at any point of its sync, if the syncs take %j ms",
     async (times) => {
       for (const share of [0, 1 / 3, 2 / 3]) {
@@ -222,23 +224,22 @@ describe("a leader with a fast disk, under load,", () => {
     },
   );
 
-  test("holds up the writes of a fast majority for no more than the longest election timeout", async () => {
+  test("holds up the writes of a fast majority for no more than the shortest election timeout", async () => {
     const { syncMs, load, leaders, nodes } = await running();
     syncMs[2] = 5_000;
     load(6_000);
     const done = nodes[0].driver.transferLeadership("n3");
-    load(1_100);
+    load(600);
     expect([load(1_000).writes.length, leaders()]).toEqual([10, ["n1"]]);
-    await expect(done).rejects.toMatchObject({ code: "TIMED_OUT", values: { timeoutMs: 1_000 } });
+    await expect(done).rejects.toMatchObject({ code: "TIMED_OUT", values: { timeoutMs: 500 } });
   });
 
   test("refuses at once a target whose single sync outlasts that timeout, and goes on writing", async () => {
-    const work = { drainMs: 0, isRunning: () => false, isAwaited: () => false, setDraining: () => {} };
-    const { syncMs, load, nodes } = await running(3, { work });
+    const { syncMs, load, nodes } = await running(3, { work: NO_WORK });
     syncMs[2] = 5_000;
     load(6_000);
     const done = nodes[0].driver.transferLeadership("n3");
-    const refusal = expect(done).rejects.toMatchObject({ code: "TIMED_OUT", values: { timeoutMs: 1_000 } });
+    const refusal = expect(done).rejects.toMatchObject({ code: "TIMED_OUT", values: { timeoutMs: 500 } });
     expect(load(500).writes).toHaveLength(5);
     await refusal;
   });
@@ -250,32 +251,53 @@ describe("a leader with a fast disk, under load,", () => {
     load(2_000);
     syncMs[2] = 1;
     const done = nodes[0].driver.transferLeadership("n3");
-    load(1_400);
+    load(1_700);
     rig.isolated.clear();
     load(1_500);
     await done;
     expect(leaders()).toEqual(["n1", "n3"]);
   });
 
-  test.each([
-    ["n2 is back with a fast disk", "n2", ({ rig }) => rig.isolated.clear()],
-    ["the target falls silent", null, ({ rig }) => rig.isolated.add("n3")],
-  ])("gives up a transfer that began under a slow majority, once %s", async (_, absent, change) => {
-    const cluster = await running();
-    const { rig, syncMs, load, leaders, nodes } = cluster;
-    if (absent === null) syncMs[1] = 8_000;
-    else rig.isolated.add(absent);
-    syncMs[2] = 8_000;
+  test("writes again soon after one of two hung followers has recovered, if the other is the target", async () => {
+    const { syncMs, load, leaders, nodes } = await running();
+    syncMs.fill(HUNG, 1);
     load(6_000);
     const failures = [];
     nodes[0].driver.transferLeadership("n3").catch(({ code }) => failures.push(code));
     load(1_500);
     expect(nodes[0].state.role.transfer).not.toBeNull();
-    change(cluster);
-    load(1_200);
+    syncMs[1] = 1;
+    nodes[1].storage.sync();
+    load(600);
+    expect(load(1_000).writes).toHaveLength(10);
     await new Promise(setImmediate);
-    expect([nodes[0].state.role.transfer, failures, leaders()]).toEqual([null, ["TIMED_OUT"], ["n1"]]);
+    expect([failures, leaders()]).toEqual([["TIMED_OUT"], ["n1"]]);
   });
+
+  test("does not refuse a slow target that lags behind a majority which is nearly as slow", async () => {
+    const { syncMs, load, leaders, nodes } = await running(3, { work: NO_WORK });
+    syncMs.splice(1, 2, 700, 800);
+    load(3_000);
+    while (nodes[0].state.role.progress.get("n3").matchIndex >= nodes[0].state.commitIndex) load(100);
+    const done = nodes[0].driver.transferLeadership("n3");
+    await new Promise(setImmediate);
+    load(4_000);
+    await done;
+    expect(leaders()).toEqual(["n1", "n3"]);
+  });
+});
+
+test("a slow leader hands over to an equally slow target, although a majority of the others is fast", async () => {
+  const { syncMs, load, clock, leaders, nodes } = await running(5, { work: NO_WORK });
+  syncMs.fill(700, 0, 2);
+  load(100);
+  clock.pass(1_000);
+  load(200);
+  const done = nodes[0].driver.transferLeadership("n2");
+  await new Promise(setImmediate);
+  clock.pass(3_000);
+  await done;
+  expect(leaders()).toEqual(["n1", "n2"]);
 });
 
 test("a leader that was just elected hands over to a node with a slow disk, and not to its silent predecessor", async () => {

@@ -17,7 +17,7 @@ import { idOf } from "../../core/membership.ts";
 import type { VoteResponse } from "../../core/message.ts";
 import { allMembers } from "../../core/quorum.ts";
 import { configurationIn, knownLeader, type ServerState } from "../../core/state.ts";
-import { transferLeadership, transferTimeoutMs } from "../../core/transfer.ts";
+import { expectedWaitMs, transferLeadership } from "../../core/transfer.ts";
 import { beginTurn } from "../../core/turn.ts";
 import { type Member, type NodeId, sameMember } from "../../core/types.ts";
 import { backoffMs } from "../../ports/backoff.ts";
@@ -70,7 +70,7 @@ export class Handovers implements DepartureHost {
     const { clock, observer } = deps;
     this.#deps = deps;
     this.#hooks = hooks;
-    this.#transfers = new PendingTransfers(clock, hooks.nextRequestId, () => deps.state.role.name === "leader");
+    this.#transfers = new PendingTransfers(deps.state, hooks.nextRequestId);
     this.#changes = new PendingConfChanges(clock, hooks.nextRequestId, (requestId, change) =>
       hooks.push({ type: "changeMembers", requestId, change }),
     );
@@ -160,16 +160,16 @@ export class Handovers implements DepartureHost {
   }
 
   /** Called after each batch of steps. */
-  poll(): void {
-    const { state, clock } = this.#deps;
+  poll(nowMs: number): void {
+    const { state } = this.#deps;
     this.#changes.poll(state);
     this.#removalChecks.poll();
+    this.#transfers.poll(nowMs);
     const { role } = state;
     if (role.name !== "leader") return;
-    if (role.transfer === null) this.#transfers.abandoned();
     if (role.offeredTo === undefined || role.offerAtMs === this.#lastOfferAtMs) return;
     this.#lastOfferAtMs = role.offerAtMs;
-    if (clock.nowMs() >= this.#ignoresOffersUntilMs) void this.#offer(role.offeredTo);
+    if (nowMs >= this.#ignoresOffersUntilMs) void this.#offer(role.offeredTo);
   }
 
   leadershipLost(): void {
@@ -210,7 +210,7 @@ export class Handovers implements DepartureHost {
     if (state.role.name !== "leader") return;
     const target = state.role.progress.get(to);
     if (target === undefined || target.matchIndex >= state.commitIndex) return;
-    const timeoutMs = transferTimeoutMs(state, state.role, to, clock.nowMs());
+    const timeoutMs = expectedWaitMs(state, state.role, clock.nowMs());
     if (reportedSyncMs(target) > timeoutMs) throw notTakenOver(to, timeoutMs);
   }
 
@@ -241,13 +241,9 @@ export class Handovers implements DepartureHost {
   }
 
   #beginTransfer(to: NodeId | null, by: TransferBy): Promise<void> {
-    const { state, clock } = this.#deps;
-    if (state.role.name === "stopped") return Promise.reject(transferRefused("notLeader", to));
+    if (this.#deps.state.role.name === "stopped") return Promise.reject(transferRefused("notLeader", to));
     this.#hooks.onTransfer(by);
-    const { role, timing } = state;
-    const timeoutMs =
-      role.name === "leader" ? transferTimeoutMs(state, role, to, clock.nowMs()) : timing.electionTimeoutMinMs;
-    const { requestId, done } = this.#transfers.open(to, timeoutMs);
+    const { requestId, done } = this.#transfers.open(to);
     this.#hooks.push({ type: "transferLeadership", requestId, to });
     return done;
   }

@@ -1,55 +1,45 @@
 /**
  * Tracks leadership transfers until their outcome is known. Each transfer is answered once. It succeeds when this node
- * loses leadership, and fails when the core refuses it or the successor does not take over in time.
+ * loses leadership, and fails when the core refuses or abandons it. Only the core decides how long a transfer may take.
  */
 
 import { GraftError } from "../../../errors.ts";
 import type { Answer, Refusal } from "../../core/effect.ts";
+import type { ServerState, Transfer } from "../../core/state.ts";
 import type { NodeId } from "../../core/types.ts";
-import type { Clock, Timer } from "../../ports/clock.ts";
 
 interface Waiting {
   readonly to: NodeId | null;
-  readonly openedMs: number;
-  readonly timer: Timer;
-  /** True once the core has started the transfer. A change of role before that is not caused by the transfer. */
-  started: boolean;
+  /** Null until the core has started the transfer. A change of role before that is not caused by the transfer. */
+  transfer: Transfer | null;
   readonly resolve: () => void;
   readonly reject: (error: GraftError) => void;
 }
 
 export class PendingTransfers {
-  readonly #clock: Clock;
+  readonly #state: Pick<ServerState, "role">;
   readonly #waiting = new Map<number, Waiting>();
   readonly #nextRequestId: () => number;
-  readonly #isLeader: () => boolean;
 
-  constructor(clock: Clock, nextRequestId: () => number, isLeader: () => boolean) {
-    this.#isLeader = isLeader;
-    this.#clock = clock;
+  constructor(state: Pick<ServerState, "role">, nextRequestId: () => number) {
+    this.#state = state;
     this.#nextRequestId = nextRequestId;
   }
 
-  open(to: NodeId | null, timeoutMs: number): { requestId: number; done: Promise<void> } {
+  open(to: NodeId | null): { requestId: number; done: Promise<void> } {
     const requestId = this.#nextRequestId();
-    const openedMs = this.#clock.nowMs();
     const done = new Promise<void>((resolve, reject) => {
-      const timer = this.#clock.at(openedMs + timeoutMs, () => {
-        // The loss of leadership is announced only when the new term is durable, which may take longer on a slow disk.
-        if (!this.#isLeader()) this.leadershipLost();
-        this.#take(requestId)?.reject(notTakenOver(to, timeoutMs));
-      });
-      this.#waiting.set(requestId, { to, openedMs, timer, started: false, resolve, reject });
+      this.#waiting.set(requestId, { to, transfer: null, resolve, reject });
     });
     return { requestId, done };
   }
 
-  /** Handles the core's answer to a request. Answers to other kinds of request are ignored. */
+  /** Handles the core's answer to a request, before its next step. Answers to other kinds of request are ignored. */
   answer(requestId: number, answer: Answer): void {
     const waiting = this.#waiting.get(requestId);
     if (waiting === undefined) return;
-    if (answer.type === "started") {
-      waiting.started = true;
+    if (answer.type === "started" && this.#running !== null) {
+      waiting.transfer = this.#running;
       return;
     }
     this.#take(requestId);
@@ -58,26 +48,36 @@ export class PendingTransfers {
   }
 
   leadershipLost(): void {
-    for (const [requestId, { started }] of [...this.#waiting]) if (started) this.#take(requestId)?.resolve();
+    for (const [requestId, { transfer }] of this.#waiting) if (transfer !== null) this.#take(requestId)?.resolve();
   }
 
-  /** Fails the transfers that the core has started. Call this while the node leads and the core has no transfer. */
-  abandoned(): void {
-    for (const [requestId, { to, openedMs, started }] of this.#waiting)
-      if (started) this.#take(requestId)?.reject(notTakenOver(to, Math.round(this.#clock.nowMs() - openedMs)));
+  /**
+   * Settles the transfers that the core no longer runs, and whose time is up. Such a transfer has succeeded if the node
+   * no longer leads: `leadershipLost` is called only when the new term is durable, which a slow disk delays.
+   */
+  poll(nowMs: number): void {
+    for (const [requestId, { to, transfer, resolve, reject }] of this.#waiting) {
+      if (transfer === null || transfer === this.#running || nowMs < transfer.deadlineMs) continue;
+      this.#take(requestId);
+      if (this.#state.role.name !== "leader") resolve();
+      else reject(notTakenOver(to, Math.round(transfer.deadlineMs - transfer.startedMs)));
+    }
   }
 
   /** Settles all transfers when the node stops. Started transfers succeed, because the node is no longer the leader. */
   close(): void {
     this.leadershipLost();
-    for (const [requestId, { to }] of [...this.#waiting])
-      this.#take(requestId)?.reject(transferRefused("notLeader", to));
+    for (const [requestId, { to }] of this.#waiting) this.#take(requestId)?.reject(transferRefused("notLeader", to));
+  }
+
+  get #running(): Transfer | null {
+    const { role } = this.#state;
+    return role.name === "leader" ? role.transfer : null;
   }
 
   #take(requestId: number): Waiting | undefined {
     const waiting = this.#waiting.get(requestId);
     this.#waiting.delete(requestId);
-    waiting?.timer.cancel();
     return waiting;
   }
 }

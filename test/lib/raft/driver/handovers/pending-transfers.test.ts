@@ -1,7 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { Answer, Refusal } from "../../../../../src/lib/raft/core/effect.ts";
 import { PendingTransfers } from "../../../../../src/lib/raft/driver/handovers/pending-transfers.ts";
-import { VirtualClock } from "../../../../support/virtual-clock.ts";
 import { follower, heartbeat, heartbeatAck, leader, readyLeader, startedNode, TIMING } from "../rig.ts";
 
 const TIMEOUT_MS = TIMING.electionTimeoutMinMs;
@@ -9,23 +8,25 @@ const TIMEOUT_MS = TIMING.electionTimeoutMinMs;
 const refused = (refusal: Refusal): Answer => ({ type: "refused", refusal });
 
 const open = (to: string | null = "n2") => {
-  const clock = new VirtualClock();
+  const state = { role: { name: "leader", transfer: null } };
   let lastRequestId = 0;
-  const transfers = new PendingTransfers(
-    clock,
-    () => ++lastRequestId,
-    () => true,
-  );
-  return { clock, transfers, ...transfers.open(to, TIMEOUT_MS) };
+  const transfers = new PendingTransfers(state as never, () => ++lastRequestId);
+  /** Starts a transfer as the core does. */
+  const start = (requestId: number, startedMs = 0) => {
+    state.role.transfer = { to, startedMs, deadlineMs: startedMs + TIMEOUT_MS };
+    transfers.answer(requestId, { type: "started" });
+  };
+  return { state, transfers, start, ...transfers.open(to) };
 };
+
+const isPending = async (done: Promise<void>) => (await Promise.race([done, "pending"])) === "pending";
 
 describe("a pending leadership transfer", () => {
   test("resolves when leadership is lost after the transfer has started", async () => {
-    const { transfers, requestId, done, clock } = open();
-    transfers.answer(requestId, { type: "started" });
+    const { transfers, start, requestId, done } = open();
+    start(requestId);
     transfers.leadershipLost();
     await expect(done).resolves.toBeUndefined();
-    expect(clock.alarms).toBe(0);
   });
 
   test("resolves at once when the target is already the leader", async () => {
@@ -40,10 +41,9 @@ describe("a pending leadership transfer", () => {
     ["notAVoter", "NOT_A_VOTER"],
     ["nobodyToTakeOver", "TIMED_OUT"],
   ] as const)("that the Raft core refuses with %s rejects with %s", async (refusal, code) => {
-    const { transfers, requestId, done, clock } = open("n7");
+    const { transfers, requestId, done } = open("n7");
     transfers.answer(requestId, refused(refusal));
     await expect(done).rejects.toMatchObject({ code });
-    expect(clock.alarms).toBe(0);
   });
 
   test("to an unknown node rejects with that node's id", async () => {
@@ -52,34 +52,47 @@ describe("a pending leadership transfer", () => {
     await expect(done).rejects.toMatchObject({ values: { node: "n7" } });
   });
 
-  test("rejects with TIMED_OUT at its timeout, and not before, if the successor does not take over", async () => {
-    const { clock, transfers, requestId, done } = open();
-    transfers.answer(requestId, { type: "started" });
-    let settled = false;
-    done.catch(() => undefined).finally(() => (settled = true));
-    clock.pass(TIMEOUT_MS - 1);
-    await Promise.resolve();
-    expect(settled).toBe(false);
-    clock.pass(1);
-    await expect(done).rejects.toMatchObject({ code: "TIMED_OUT", values: { timeoutMs: TIMEOUT_MS } });
-  });
-
-  test("names the successor in its timeout error", async () => {
-    const { clock, transfers, requestId, done } = open("n2");
-    transfers.answer(requestId, { type: "started" });
-    clock.pass(TIMEOUT_MS);
+  test("rejects with TIMED_OUT and names the successor when the core abandons it, and not before", async () => {
+    const { state, transfers, start, requestId, done } = open("n2");
+    start(requestId);
+    transfers.poll(10 * TIMEOUT_MS);
+    expect(await isPending(done)).toBe(true);
+    state.role.transfer = null;
+    transfers.poll(10 * TIMEOUT_MS);
     await expect(done).rejects.toMatchObject({
+      code: "TIMED_OUT",
       message: expect.stringContaining("n2 did not take over leadership"),
       values: { node: "n2", timeoutMs: TIMEOUT_MS },
     });
   });
 
+  test("that a later transfer has replaced rejects at its own deadline", async () => {
+    const { transfers, start, requestId, done } = open();
+    start(requestId);
+    const later = transfers.open("n2");
+    start(later.requestId, 10);
+    transfers.poll(TIMEOUT_MS - 1);
+    expect(await isPending(done)).toBe(true);
+    transfers.poll(TIMEOUT_MS);
+    await expect(done).rejects.toMatchObject({ code: "TIMED_OUT" });
+    expect(await isPending(later.done)).toBe(true);
+  });
+
+  test("waits until the loss of leadership is announced, but no longer than until its deadline", async () => {
+    const { state, transfers, start, requestId, done } = open();
+    start(requestId);
+    state.role = { name: "follower", transfer: null };
+    transfers.poll(TIMEOUT_MS - 1);
+    expect(await isPending(done)).toBe(true);
+    transfers.poll(TIMEOUT_MS);
+    await expect(done).resolves.toBeUndefined();
+  });
+
   test("settles once and ignores later answers", async () => {
-    const { clock, transfers, requestId, done } = open();
+    const { transfers, requestId, done } = open();
     transfers.answer(requestId, refused("notLeader"));
     transfers.answer(requestId, { type: "done" });
     transfers.leadershipLost();
-    clock.pass(TIMEOUT_MS);
     await expect(done).rejects.toMatchObject({ code: "NOT_LEADER" });
   });
 
@@ -91,9 +104,9 @@ describe("a pending leadership transfer", () => {
   });
 
   test("resolves when the node closes if the transfer has started, and rejects with NOT_LEADER otherwise", async () => {
-    const { transfers, requestId, done } = open();
-    const unanswered = transfers.open("n3", TIMEOUT_MS).done;
-    transfers.answer(requestId, { type: "started" });
+    const { transfers, start, requestId, done } = open();
+    const unanswered = transfers.open("n3").done;
+    start(requestId);
     transfers.close();
     await expect(done).resolves.toBeUndefined();
     await expect(unanswered).rejects.toMatchObject({ code: "NOT_LEADER" });
