@@ -23,26 +23,34 @@ const ITEM_OVERHEAD_BYTES = 40;
 const sizeOf = ({ key, value }: Pick<StoredChange, "key" | "value">): number =>
   key.length + value.length + ITEM_OVERHEAD_BYTES;
 
+const NO_VALUE = new Uint8Array();
+
+const withoutValue = (change: StoredChange): StoredChange => ({ ...change, value: NO_VALUE });
+
 type WireChanges = NonNullable<WatchResult["changes"]>;
 
-/**
- * Returns the changes that one search finds after `position`, which the history must cover. `withPositions` gives
- * each change its position.
- */
+/** What a result holds of each change, besides its kind, its key and its revision. */
+interface ChangeFields {
+  readonly withPositions: boolean;
+  readonly withValues: boolean;
+}
+
+/** Returns the changes that one search finds after `position`, which the history must cover. */
 export function changesAfter(
   history: History,
   position: number,
   prefixes: PrefixSet,
-  withPositions: boolean,
+  { withPositions, withValues }: ChangeFields,
 ): WatchResult {
   const changes: WireChanges = [];
   let bytes = 0;
   const end = history.searchEnd(position, prefixes);
   for (const match of history.matching(position, prefixes, end)) {
-    for (const change of match.changes) bytes += sizeOf(change);
+    const shown = withValues ? match.changes : match.changes.map(withoutValue);
+    for (const change of shown) bytes += sizeOf(change);
     if (changes.length > 0 && bytes > RESULT_BYTES_MAX)
       return { changes, cursor: history.cursorAt(match.position - 1), moreChanges: true };
-    for (const { kind, key, value } of match.changes)
+    for (const { kind, key, value } of shown)
       changes.push({
         kind,
         key: textOf(key),
@@ -55,16 +63,19 @@ export function changesAfter(
 }
 
 /** Returns the first page of a reset. */
-export const firstPage = (keys: KvMachine, history: History, prefix: ByteString): WatchResult => ({
+export const firstPage = (keys: KvMachine, history: History, prefix: ByteString, withValues: boolean): WatchResult => ({
   reset: true,
   cursor: history.cursorAt(history.position),
-  ...page(keys, prefix, "", RESULT_BYTES_MAX),
+  ...page(keys, { prefix, listed: "", withValues }, RESULT_BYTES_MAX),
 });
 
 /** Returns the reset of a watch of one key, which always fits one page. */
-export function onlyPage(keys: KvMachine, history: History, key: ByteString): WatchResult {
+export function onlyPage(keys: KvMachine, history: History, key: ByteString, withValues: boolean): WatchResult {
   const stored = keys.get(key);
-  const entries = stored === null ? [] : [{ key: textOf(key), revision: stored.revision, value: stored.value }];
+  const entries =
+    stored === null
+      ? []
+      : [{ key: textOf(key), revision: stored.revision, value: withValues ? stored.value : NO_VALUE }];
   return { reset: true, cursor: history.cursorAt(history.position), entries };
 }
 
@@ -74,6 +85,7 @@ export interface Listing {
   readonly position: number;
   /** The last key that was listed. */
   readonly listed: ByteString;
+  readonly withValues: boolean;
   /** The size of the largest result that can be sent. */
   readonly messageBytesMax: number;
 }
@@ -89,17 +101,17 @@ export function nextPage(keys: KvMachine, history: History, listing: Listing): W
   // Entries show the current state, so they can be sent only together with all changes up to now.
   if (end < history.position) return { ...result, moreEntries: true };
   const bytesMax = Math.min(RESULT_BYTES_MAX, listing.messageBytesMax - bytes);
-  return { ...result, ...page(keys, listing.prefix, listing.listed, bytesMax) };
+  return { ...result, ...page(keys, listing, bytesMax) };
 }
 
-function lastChanges(history: History, { prefix, position, listed, messageBytesMax }: Listing) {
+function lastChanges(history: History, { prefix, position, listed, withValues, messageBytesMax }: Listing) {
   const last = new Map<ByteString, StoredChange & { readonly revision: number }>();
   let bytes = 0;
   const prefixes = new PrefixSet([prefix]);
   let end = history.searchEnd(position, prefixes);
   for (const { position: at, revision, changes } of history.matching(position, prefixes, end)) {
     // Skip the keys that have not been listed yet. A later page brings their current values.
-    const known = changes.filter(({ key }) => key <= listed);
+    const known = (withValues ? changes : changes.map(withoutValue)).filter(({ key }) => key <= listed);
     let more = 0;
     for (const change of known) {
       const replaced = last.get(change.key);
@@ -118,8 +130,13 @@ function lastChanges(history: History, { prefix, position, listed, messageBytesM
   return { changes: Array.from(last.values(), (change) => ({ ...change, key: textOf(change.key) })), bytes, end };
 }
 
-function page(keys: KvMachine, prefix: ByteString, after: ByteString, bytesMax: number): WatchResult {
-  const { items, more } = keys.list({ prefix, after, limit: PAGE_KEYS_MAX, withValues: true });
+function page(
+  keys: KvMachine,
+  range: Pick<Listing, "prefix" | "listed" | "withValues">,
+  bytesMax: number,
+): WatchResult {
+  const { prefix, listed: after, withValues } = range;
+  const { items, more } = keys.list({ prefix, after, limit: PAGE_KEYS_MAX, withValues });
   const entries: NonNullable<WatchResult["entries"]> = [];
   let bytes = 0;
   for (const item of items) {

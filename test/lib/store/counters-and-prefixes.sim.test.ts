@@ -147,7 +147,7 @@ test.each([
     for (let step = { after: "", beforeRevision: 0, more: true }; step.more; ) {
       const { position } = history;
       step = present(apply({ deletePrefix: { ...step, prefix: "p/" } }).deletion);
-      const watch = changesAfter(history, position, new PrefixSet([""]), true);
+      const watch = changesAfter(history, position, new PrefixSet([""]), { withPositions: true, withValues: true });
       expect(storeResults.encode({ watch }).length).toBeLessThan(256 * 1024);
       steps.push(watch.changes?.length ?? 0);
     }

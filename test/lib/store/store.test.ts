@@ -181,8 +181,8 @@ test("a lagging watcher is sent a delete as a change, or the full state once tha
   const answers = new Set<unknown>();
   for (let bytes = 0; bytes < DEFAULT_OPERATOR_LIMITS.historyBytes + 500_000; bytes += 250_000) {
     const { reset, changes, entries } = history.covers(0)
-      ? changesAfter(history, 0, new PrefixSet(["doomed"]), false)
-      : firstPage(keys, history, "doomed");
+      ? changesAfter(history, 0, new PrefixSet(["doomed"]), { withPositions: false, withValues: true })
+      : firstPage(keys, history, "doomed", true);
     answers.add(reset ? `reset to ${entries?.length} keys` : changes?.[0]?.kind);
     apply({ transaction: { writes: [{ key: "other", value: new Uint8Array(250_000) }] } });
   }

@@ -168,9 +168,11 @@ export class KvClient {
     return await wholeList({
       prefix,
       withValues,
-      page: (after) => this.#page({ prefix, consistency, signal, after }, withValues),
+      consistency,
+      page: (after, consistency) => this.#page({ prefix, consistency, signal, after }, withValues),
       watch: async (query) => {
-        const { result, index } = await this.#queryStore(encodeStoreQuery({ watch: { ...query, prefix } }), signal);
+        const watch = { ...query, prefix, withoutValues: !withValues };
+        const { result, index } = await this.#queryStore(encodeStoreQuery({ watch }), signal);
         const page = decodeStoreResult(result)?.watch;
         return page ? Object.assign(page, { revision: index }) : null;
       },

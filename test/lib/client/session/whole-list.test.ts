@@ -10,6 +10,7 @@ const CURSOR = { history: 1, position: 1, digest: 1 };
 const storeOf = (count: number): ListSource => ({
   prefix: "",
   withValues: true,
+  consistency: "linearizable",
   watch: () => Promise.reject(new Error("The revision has not moved.")),
   async page(after) {
     const keyAt = (at: number) => String(Number(after) + at + 1).padStart(16, "0");
@@ -22,7 +23,13 @@ const storeOf = (count: number): ListSource => ({
 function changingStore(watch: ListSource["watch"]): ListSource {
   let revision = 0;
   const items = [{ key: "a", revision: 1, value: VALUE }];
-  return { prefix: "", withValues: true, watch, page: async () => ({ items, next: "a", revision: ++revision }) };
+  return {
+    prefix: "",
+    withValues: true,
+    consistency: "stale",
+    watch,
+    page: async () => ({ items, next: "a", revision: ++revision }),
+  };
 }
 
 test("200,000 small entries are listed, and twice as many are refused although their bytes alone would fit", async () => {
@@ -49,4 +56,43 @@ test.each([
   const watch = async () => (++calls > 100 ? Promise.reject(new Error("The list goes on for ever.")) : page);
   await expect(wholeList(changingStore(watch))).rejects.toMatchObject({ code: "OVERLOADED" });
   expect(calls).toBe(10);
+});
+
+const entry = (key: string, revision: number) => ({ key, revision, value: VALUE });
+const put = (key: string, revision: number) => ({ ...entry(key, revision), kind: ChangeKind.PUT, position: 0 });
+const EMPTY = { reset: false, cursor: CURSOR, changes: [], entries: [], moreEntries: false, moreChanges: false };
+
+/**
+ * Makes a stale list whose watch lists "a" and then falls behind. The last plain page has "b", at revision 20 on the
+ * leader and at 3 elsewhere. `later` are the further answers of the watch.
+ */
+async function listThatFallsBehind(...later) {
+  const answers = [
+    { reset: true, entries: [entry("a", 1)], moreEntries: true, revision: 10 },
+    { changes: [put("a", 11)], moreEntries: true, revision: 15 },
+    ...later,
+  ];
+  const { items, revision } = await wholeList({
+    prefix: "",
+    withValues: true,
+    consistency: "stale",
+    watch: async () => ({ ...EMPTY, ...(answers.shift() ?? expect.unreachable()) }),
+    async page(after, consistency) {
+      if (after === "") return { items: [entry("a", 1)], next: "a", revision: 2 };
+      if (consistency === "stale") return { items: [entry("b", 3)], next: null, revision: 3 };
+      return { items: [entry("b", 9)], next: null, revision: 20 };
+    },
+  });
+  return [items.map((item) => `${item.key}@${item.revision}`).join(" "), revision];
+}
+
+test("a list that has fallen behind reads its last page from the leader, and takes only the changes up to it", async () => {
+  const first = { changes: [put("a", 12)], moreChanges: true, revision: 30 };
+  const second = { changes: [put("a", 20), put("b", 21)], moreChanges: true, revision: 40 };
+  expect(await listThatFallsBehind(first, second)).toEqual(["a@20 b@9", 20]);
+});
+
+test("a list starts over if the leader has lost the changes up to its last page", async () => {
+  const reset = { reset: true, entries: [entry("c", 25)], revision: 30 };
+  expect(await listThatFallsBehind(reset)).toEqual(["c@25", 30]);
 });

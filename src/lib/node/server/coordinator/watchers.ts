@@ -112,26 +112,30 @@ export class Watchers {
 
   serve(query: Decoded<Watch>, reply: StoreReply, nowMs: number): void {
     const { after, exact } = query;
+    const withValues = !query.withoutValues;
     const { keys, history } = this.#state;
     const prefix = checkedNameBytes("prefix", query.prefix, exact ? 1 : 0);
     const listed = query.listing ? checkedNameBytes("listed", query.listed, 0) : null;
-    const reset = (begun: History): WatchResult => (exact ? onlyPage : firstPage)(keys, begun, prefix);
+    const reset = (begun: History): WatchResult => (exact ? onlyPage : firstPage)(keys, begun, prefix, withValues);
     if (history === null)
       return this.#early.length < EARLY_MAX ? void this.#early.push({ reset, reply }) : reply.retry();
     if (after === null || !history.accepts(after) || (exact && listed !== null))
       return reply.send({ watch: reset(history) });
     const { position } = after;
     if (listed !== null) {
-      const listing = { prefix, position, listed, messageBytesMax: this.#deps.messageBytesMax() };
+      const listing = { prefix, position, listed, withValues, messageBytesMax: this.#deps.messageBytesMax() };
       return reply.send({ watch: nextPage(keys, history, listing) });
     }
     const watched = exact ? { prefix: [], key: [prefix] } : { prefix: [prefix], key: [] };
     const prefixes = new PrefixSet(watched.prefix, watched.key);
     const resultFrom = (from: number): WatchResult =>
-      history.covers(from) ? changesAfter(history, from, prefixes, false) : reset(history);
+      history.covers(from)
+        ? changesAfter(history, from, prefixes, { withPositions: false, withValues })
+        : reset(history);
     const watcher = {
       topics: topicsOf(prefixes),
-      count: 1,
+      // A read that does not wait for a change, such as that of a list, is held only during a long search.
+      count: reply.untilMs > nowMs ? 1 : 0,
       watched,
       position,
       resultFrom,
@@ -157,7 +161,7 @@ export class Watchers {
     for (const { reply: earlier } of this.#released(this.#held.take(idTopic(id)))) earlier.send({ watch: {} });
     if (history === null || !after.every((cursor) => history.accepts(cursor))) return reply.send({ watch: RESET });
     const resultFrom = (from: number): WatchResult =>
-      history.covers(from) ? changesAfter(history, from, prefixes, true) : RESET;
+      history.covers(from) ? changesAfter(history, from, prefixes, { withPositions: true, withValues: true }) : RESET;
     const position = Math.min(...after.map((cursor) => cursor.position));
     const topics = id === "" ? topicsOf(prefixes) : [...topicsOf(prefixes), idTopic(id)];
     const watcher = { topics, count, watched, position, resultFrom, untilMs: reply.untilMs, reply };
@@ -189,7 +193,7 @@ export class Watchers {
   #answerOrHold(history: History, watcher: Watcher, nowMs: number): void {
     const watch = watcher.resultFrom(watcher.position);
     if (isAnswer(watch, watcher, nowMs)) return this.#answer(history, watcher, watch);
-    this.#checkRoom(watcher.count);
+    if (watcher.count > 0) this.#checkRoom(watcher.count);
     this.#hold(history, watcher, watch);
   }
 
