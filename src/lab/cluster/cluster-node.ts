@@ -129,7 +129,8 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
 
   /**
    * Reads a key from this node alone, and resolves to null if the key is absent. A linearizable read, which is the
-   * default, needs a leader that a majority confirms. A stale read returns whatever the node has applied.
+   * default, needs a leader that a majority confirms. A stale read returns whatever the node has applied, once
+   * that includes the log with which the node started.
    * @throws GraftError NOT_LEADER, NODE_STOPPED
    * @example const color = (await cluster.node("n2").get("color", "stale"))?.string();
    */
