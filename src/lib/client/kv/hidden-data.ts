@@ -5,7 +5,7 @@
  *
  * Nothing here decides where data is written. It only decides whether an update is refused.
  */
-import { DEPTH_MAX } from "../../store/machine/json.ts";
+import { DEPTH_MAX, isPlain } from "../../store/machine/json.ts";
 
 /** A value, or something inside it. */
 export interface Part {
@@ -18,9 +18,12 @@ export interface Part {
   readonly value: unknown;
 }
 
-type Hidden =
-  /** An object at `objectPath` has a field at `path` that the output lacks. */
-  | { readonly type: "name"; readonly objectPath: string; readonly path: string }
+export type Hidden =
+  /**
+   * An object at `objectPath` has a field at `path` that the output lacks. `isUnknown` is true if the output has a plain
+   * object without that name there, and false if the schema has replaced the object or the field.
+   */
+  | { readonly type: "name"; readonly objectPath: string; readonly path: string; readonly isUnknown: boolean }
   /** The output has `substitute` in the place of `stored`. */
   | { readonly type: "value"; readonly stored: Part; readonly substitute: Part }
   /** `stored` is an item of a list that has become shorter, or a list or an object that has become null. */
@@ -105,7 +108,7 @@ export class FieldComparison {
     const isSameKind = Array.isArray(value) ? itemsOf(shown) !== null : isContainer(value) && isRecordLike(shown);
     if (!isSameKind) this.#differences.push({ type: "value", stored, substitute: { ...stored, value: shown } });
     if (Array.isArray(value)) this.#compareItems(stored, value, itemsOf(shown));
-    else if (isContainer(value)) this.#compareFields(stored, value, fieldsByName(shown));
+    else if (isContainer(value)) this.#compareFields(stored, value, shown);
   }
 
   #compareItems(list: Part, items: readonly unknown[], shown: readonly unknown[] | null): void {
@@ -117,12 +120,15 @@ export class FieldComparison {
     }
   }
 
-  #compareFields(object: Part, fields: object, shown: Readonly<Record<string, unknown>>): void {
+  #compareFields(object: Part, fields: object, shownObject: unknown): void {
+    const shown = fieldsByName(shownObject);
+    const isShownPlain = isRecordLike(shownObject) && isPlain(shownObject);
     for (const [name, value] of Object.entries(fields)) {
       const stored = partIn(object, name, value);
       const output = Object.hasOwn(shown, name) ? shown[name] : ABSENT;
       const isStripped = output === ABSENT || (output === undefined && value !== null);
-      if (isStripped) this.#differences.push({ type: "name", objectPath: object.path, path: stored.path });
+      const isUnknown = isShownPlain && output === ABSENT;
+      if (isStripped) this.#differences.push({ type: "name", objectPath: object.path, path: stored.path, isUnknown });
       this.#compare(stored, output);
     }
   }

@@ -4,6 +4,7 @@
  *
  * Invariants:
  * - A field that the function leaves alone keeps all that is stored in it.
+ * - Only the fields that are written must be JSON.
  * - A change of a field in which the schema hides data is refused (`hidden-data.ts`).
  * - A reader with this schema gets what the schema makes of the function's result.
  * - The schema sees only the stored value, the result, and the result with stored top-level fields.
@@ -11,17 +12,19 @@
 import { isDeepStrictEqual } from "node:util";
 import { invalidValue } from "../../errors.ts";
 import type { InputSchema } from "../../store/machine/definition.ts";
-import { isPlain } from "../../store/machine/json.ts";
+import { canonicalOrAbsent, isPlain } from "../../store/machine/json.ts";
 import { type CheckedJson, checkedOrNull, schemaNames } from "../values/json-value.ts";
 import {
   ABSENT,
   FieldComparison,
   fieldsByName,
+  type Hidden,
   isRecordLike,
   type Part,
   partsOfField,
   WrittenParts,
 } from "./hidden-data.ts";
+import { type InnerState, innerStateOf, isSameState } from "./inner-state.ts";
 import { fieldTextsIn, mayRespellNumber, objectText, RoundedNumbers } from "./json-text.ts";
 
 /** The fields that the schema does not show may each need a call of the schema. This limits the sum of those texts. */
@@ -30,11 +33,19 @@ const TRIED_CHARACTERS_MAX = 16 * 1024 * 1024;
 /** A value that is no object, such as a list, counts as an object with one field of this name. */
 const WHOLE = "value";
 
+/** Unlike `put`, that call keeps the condition, so concurrent updates lose nothing. */
+const USE_PLAIN_UPDATE = "use the plain kv.update, which writes the whole value";
+
+const READS_DIFFERENTLY =
+  "the schema reads the result differently, or refuses it, with the stored fields that the update leaves alone; " +
+  USE_PLAIN_UPDATE;
+
 interface Field {
   readonly text: string;
   readonly comparison: FieldComparison;
   /** What the function gets. It is recorded beforehand, because the function may change it in place. */
   readonly shown: readonly Part[];
+  readonly innerState: InnerState;
 }
 
 type Texts = ReadonlyMap<string, string>;
@@ -59,12 +70,37 @@ export class StoredFields {
       this.#valuesIn(value),
       ([name, stored]) => new FieldComparison(name, stored, shown.has(name) ? shown.get(name) : ABSENT),
     );
-    if (comparisons.every(({ isExact }) => isExact) && !mayRespellNumber(text)) return;
+    const isShownAsStored = comparisons.every(({ isExact }) => isExact) && [...shown.values()].every(isJson);
+    if (isShownAsStored && !mayRespellNumber(text)) return;
     const texts = this.#textsIn(text);
     for (const comparison of comparisons) {
       const { name } = comparison;
-      this.#fields.set(name, { text: texts.get(name) ?? "", comparison, shown: partsOfField(name, shown.get(name)) });
+      const parts = partsOfField(name, shown.get(name));
+      this.#fields.set(name, {
+        text: texts.get(name) ?? "",
+        comparison,
+        shown: parts,
+        innerState: innerStateOf(parts),
+      });
     }
+  }
+
+  /**
+   * Returns the function's `result` as the schema is to check it. A field that is no JSON, such as a Date, gets its
+   * stored value if the function has left it alone, because it is not written.
+   */
+  inputFor(result: unknown): unknown {
+    if (this.#isObject && !(isRecordLike(result) && isPlain(result))) return result;
+    const restored = new Map<string, unknown>();
+    for (const [name, value] of this.#valuesIn(result)) {
+      const field = this.#fields.get(name);
+      if (field === undefined || isJson(value)) continue;
+      const parts = partsOfField(name, value);
+      if (areSameParts(field.shown, parts) && isSameState(field.innerState, innerStateOf(parts)))
+        restored.set(name, JSON.parse(field.text));
+    }
+    if (restored.size === 0) return result;
+    return this.#isObject ? { ...Object(result), ...Object.fromEntries(restored) } : restored.get(WHOLE);
   }
 
   /**
@@ -75,13 +111,13 @@ export class StoredFields {
     if (this.#fields.size === 0) return checked.text;
     if (this.#isObject && !isRecordLike(result)) {
       // The result has no fields, so it can neither keep one nor make up for anything.
-      for (const field of this.#fields.values())
-        if (field.comparison.hidden(field.shown).length > 0) this.#refuse(field);
+      for (const field of this.#fields.values()) this.#refuseLoss(field, field.comparison.hidden(field.shown));
       return this.#withDigits(checked.text, new RoundedNumbers(this.#text));
     }
     const values = this.#valuesIn(result);
     const changed = this.#changedFields(values);
     this.#checkChanges(changed);
+    this.#checkRestored(values, checked.output);
 
     const numbers = new RoundedNumbers(this.#text);
     const texts = this.#textsIn(checked.text);
@@ -102,17 +138,29 @@ export class StoredFields {
     for (const name of new Set([...this.#fields.keys(), ...values.keys()])) {
       const before = this.#fields.get(name)?.shown ?? [];
       const after = partsOfField(name, values.get(name));
-      if (before.length !== after.length || !before.every((part, at) => isSamePart(part, after[at])))
-        changed.set(name, after);
+      if (!areSameParts(before, after)) changed.set(name, after);
     }
     return changed;
   }
 
   #checkChanges(changed: ReadonlyMap<string, readonly Part[]>): void {
     const written = new WrittenParts([...changed.values()].flat());
-    for (const [name, field] of this.#fields)
-      if (changed.has(name) && !field.comparison.hidden(field.shown).every((hidden) => written.makesUpFor(hidden)))
-        this.#refuse(field);
+    for (const [name, field] of this.#fields) {
+      if (!changed.has(name)) continue;
+      const lost = field.comparison.hidden(field.shown).filter((hidden) => !written.makesUpFor(hidden));
+      this.#refuseLoss(field, lost);
+    }
+  }
+
+  /**
+   * A field that is no JSON was checked as it is stored (`inputFor`). A reader must still get what the function has
+   * returned, which is not so if the field has a random default, for example.
+   */
+  #checkRestored(values: ReadonlyMap<string, unknown>, output: unknown): void {
+    const read = this.#valuesIn(output);
+    for (const [name, value] of values)
+      if (!isJson(value) && !isDeepStrictEqual(contentsOf(read.get(name)), contentsOf(value)))
+        throw invalidValue(this.#key, READS_DIFFERENTLY);
   }
 
   /**
@@ -124,15 +172,11 @@ export class StoredFields {
     const withAll = this.#join(new Map([...texts, ...unseen]));
     if (await this.#readsAs(checked, withAll)) return withAll;
     if (unseen.size === 0 || !(await this.#readsAs(checked, this.#join(texts))))
-      throw invalidValue(
-        this.#key,
-        "the schema reads the result differently, or refuses it, with the stored fields that the update leaves alone; " +
-          "use put to replace the whole value",
-      );
+      throw invalidValue(this.#key, READS_DIFFERENTLY);
     if (unseen.size * withAll.length > TRIED_CHARACTERS_MAX)
       throw invalidValue(
         this.#key,
-        `the schema renames some of ${unseen.size} fields, too many to tell which; use put`,
+        `the schema renames some of ${unseen.size} fields, too many to tell which; ${USE_PLAIN_UPDATE}`,
       );
     const kept = new Map(texts);
     for (const [name, text] of unseen) {
@@ -170,14 +214,15 @@ export class StoredFields {
     );
   }
 
-  /** A name that the schema does not hold may be the key of a dictionary, which no error shows. */
-  #refuse({ comparison: { name } }: Field): never {
+  /** Throws if anything would be `lost`. */
+  #refuseLoss({ comparison: { name } }: Field, lost: readonly Hidden[]): void {
+    if (lost.length === 0) return;
+    // A name that the schema does not hold may be the key of a dictionary, which no error shows.
     const field = schemaNames(this.#schema).has(name) ? name : "*";
     throw invalidValue(
       this.#key,
       `the update changes ${this.#isObject ? `value.${field}` : "the value"}, in which the schema hides stored data; ` +
-        "make nested objects loose, as with z.looseObject, and copy them with a spread, use no catch or filter there, " +
-        "or use put to replace the whole value",
+        adviceFor(lost),
     );
   }
 
@@ -193,6 +238,27 @@ export class StoredFields {
     return this.#isObject ? objectText(texts) : (texts.get(WHOLE) ?? "");
   }
 }
+
+function adviceFor(lost: readonly Hidden[]): string {
+  const remedies: string[] = [];
+  if (lost.some((hidden) => hidden.type === "name" && hidden.isUnknown))
+    remedies.push("make its objects loose, as with z.looseObject, and copy them with a spread");
+  if (lost.some(({ type }) => type !== "name"))
+    remedies.push("let the schema replace or drop no value in it, as a catch, a transform or a filter does");
+  return remedies.length === 0 ? USE_PLAIN_UPDATE : `${remedies.join("; also ")}; or ${USE_PLAIN_UPDATE}`;
+}
+
+function isJson(value: unknown): boolean {
+  try {
+    canonicalOrAbsent(WHOLE, value);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+const areSameParts = (before: readonly Part[], after: readonly Part[]): boolean =>
+  before.length === after.length && before.every((part, at) => isSamePart(part, after[at]));
 
 /**
  * An object must be the very one that the function got, because an equal one may stand for something else, to which the

@@ -29,3 +29,15 @@ test(
     expect([stored.revision, stored.json()]).toEqual([written.revision, { ...STORED, on: false }]);
   }, "cluster of 1"),
 );
+
+test(
+  "an update keeps the stored text of a Date that its function has left alone, and returns the Date",
+  simulated(async (sim) => {
+    const { kv } = sim.client();
+    const carts = kv.json("carts/", z.object({ createdAt: z.coerce.date(), count: z.number() }));
+    await carts.put("7", { createdAt: "2027-01-01", count: 0 });
+    const { value } = await carts.update("7", (entry) => ({ ...present(entry).value, count: 1 }));
+    expect(value).toEqual({ createdAt: new Date("2027-01-01"), count: 1 });
+    expect(present(await kv.get("carts/7")).json()).toEqual({ createdAt: "2027-01-01", count: 1 });
+  }, "cluster of 1"),
+);

@@ -1,4 +1,5 @@
 /** An update of a JSON key writes only the top-level fields that its function changes, or is refused. */
+import { randomUUID } from "node:crypto";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { z } from "zod";
@@ -26,7 +27,7 @@ async function updated(schema: InputSchema, stored: unknown, change: (value: Doc
   const output = (await checkedOrNull(schema, "k", textOf(stored)))?.output;
   const fields = new StoredFields(schema, "k", textOf(stored), output);
   const result = change(output);
-  return await fields.textWith(result, await checkedInput(schema, "k", result));
+  return await fields.textWith(result, await checkedInput(schema, "k", fields.inputFor(result)));
 }
 
 /**
@@ -361,4 +362,97 @@ test("a random update stores what it would under a schema that strips nothing, o
   };
   await fc.assert(fc.asyncProperty(docs, programs, holds), { seed: SEED, numRuns: repeats(300, 3000) });
   expect(outcomes.size).toBe(2);
+});
+
+describe("a field that the schema shows as something other than JSON", () => {
+  const TIME = "2027-01-01T00:00:00Z";
+  const NOT_JSON = /value\.x.* expected a JSON value/;
+  const date = z.coerce.date();
+  const url = z.string().transform((text) => new URL(text));
+  const map = z.record(z.string(), z.number()).transform((all) => new Map(Object.entries(all)));
+  const set = z.array(z.number()).transform((all) => new Set(all));
+  const dates = z.array(z.object({ at: date }));
+  class Secret {
+    #text = "";
+    set(text: string) {
+      this.#text += text;
+    }
+  }
+  const inPlace = (change: (x: Doc) => unknown) => (value: Doc) => {
+    change(value.x);
+    return off(value);
+  };
+  const KINDS: [string, z.ZodType, unknown, (x: Doc) => unknown][] = [
+    ["a Date", date, TIME, (x) => x.setUTCMilliseconds(1)],
+    ["a Date in a list", dates, [{ at: TIME, _: 1 }], (x) => x[0].at.setTime(Number.NaN)],
+    ["a URL", url, "http://localhost", (x) => x.searchParams.set("a", "b")],
+    ["a Map", map, { a: 1 }, (x) => x.set("b", 1).delete("a")],
+    ["a Set", set, [1], (x) => x.add(2)],
+  ];
+  for (const [kind, schema, x, change] of KINDS)
+    testRows([
+      [`${kind} that is left alone stays as it is stored`, withFlag(schema), { on: true, x }, off, { on: false, x }],
+      [`${kind} that is changed in place is refused`, withFlag(schema), { on: true, x }, inPlace(change), NOT_JSON],
+    ]);
+  const dated = (title: string, change: (value: Doc) => Doc, outcome: unknown): Row => [
+    title,
+    withFlag(date),
+    { on: true, x: TIME },
+    change,
+    outcome,
+  ];
+  testRows([
+    [
+      "a Date beside a random default is refused",
+      withFlag(z.object({ at: date, id: z.string().default(() => randomUUID()) })),
+      { on: true, x: { at: TIME } },
+      off,
+      READS_DIFFERENTLY,
+    ],
+    ["a bigint stays", withFlag(z.coerce.bigint()), { on: true, x: "1" }, off, { on: false, x: "1" }],
+    ["a whole value that is returned as it is stays", date, `"${TIME}"`, (same) => same, `"${TIME}"`],
+    [
+      "an object whose private fields may have changed is refused",
+      withFlag(z.string().transform(() => new Secret())),
+      { on: true, x: "a" },
+      inPlace((x) => x.set("b")),
+      NOT_JSON,
+    ],
+    dated(
+      "an equal copy of a Date is refused",
+      withX((x) => new Date(x)),
+      NOT_JSON,
+    ),
+    dated(
+      "a Date that is written as a text is stored",
+      withX(() => "2028-01-01"),
+      { on: true, x: "2028-01-01" },
+    ),
+    dated(
+      "a Date that is copied to another field is refused",
+      (value) => ({ ...value, y: value.x }),
+      /value\.y is a Date/,
+    ),
+    dated("a result that is no plain object is refused", (value) => new Map(Object.entries(value)), /value is a Map/),
+  ]);
+});
+
+describe("the advice of a refusal", () => {
+  const LOOSE = "make its objects loose";
+  const REPLACE_NOTHING = "replace or drop no value";
+  test.each<[string, z.ZodType, unknown, string[]]>([
+    ["a stripped name", item, { n: 1, _: { a: 1 } }, [LOOSE]],
+    ["a replaced value", z.looseObject({ role }), { role: "owner", n: 1 }, [REPLACE_NOTHING]],
+    [
+      "a replaced object",
+      z.looseObject({ to: z.string().catch("") }),
+      { to: { a: { b: 1 } }, n: 1 },
+      [REPLACE_NOTHING],
+    ],
+    ["both", item.extend({ role }), { ...A, role: "owner" }, [LOOSE, REPLACE_NOTHING]],
+  ])("fits %s, and names the plain update", async (_, schema, x, remedies) => {
+    const { message } = await updated(withFlag(schema), { on: true, x }, withX(raised)).catch((error) => error);
+    expect([LOOSE, REPLACE_NOTHING].filter((remedy) => message.includes(remedy))).toEqual(remedies);
+    expect(message).toContain("use the plain kv.update");
+  });
 });
