@@ -47,6 +47,15 @@ test.each([
   ]);
 });
 
+test("a state machine that only some nodes have started is not said to wait, because the others merely lag", () => {
+  const started = { machine: { logs: "outcomes", bytes: 2048 } };
+  const waiting = { machine: { logs: "nothing", bytes: null } };
+  for (const status of [reporting(started, waiting), reporting(waiting, started)])
+    expect(paragraphsOf(status)[0]).toEqual(["The cluster graft is healthy. n1 leads term 2."]);
+  expect(paragraphsOf(reporting(started, waiting)).flat()).toContainEqual(expect.stringMatching(/^State machine: 2/));
+  expect(paragraphsOf(reporting(waiting, waiting))[0]).toContainEqual(expect.stringContaining("starts once every"));
+});
+
 test("alarms come before warnings, and the first line also counts the findings that are not listed", () => {
   const overrun = { namespace: "default", name: "report", runMs: 2500, skipped: 14 };
   const status = { ...reporting(alarm("diskFull")), application: { overruns: { count: 3, items: [overrun] } } };
