@@ -67,8 +67,8 @@ export type { KvChange, WatchBatch, WatchOptions } from "./lib/client/watch/watc
 export { type ErrorCode, type ErrorValues, GraftError, isGraftError } from "./lib/errors.ts";
 export type { NatsClientConnection } from "./lib/nats/client-connection.ts";
 export type { NatsAccess, NatsSecurity, NatsTls } from "./lib/nats/security.ts";
+export type { Logger } from "./lib/platform/log.ts";
 export type { Consistency } from "./lib/raft/ports/client-listener.ts";
-export type { Logger } from "./lib/raft/ports/log.ts";
 export type { MemberReport, MembersReport } from "./lib/raft/ports/members.ts";
 export type { Expectation } from "./lib/store/keys/format.ts";
 export type { StoreLimits } from "./lib/store/limits.ts";

@@ -9,11 +9,11 @@ import { newFormation } from "../../src/lab/cluster/formation.ts";
 import { type OpenNode, openNode } from "../../src/lib/node/open-node.ts";
 import { NodeWorker } from "../../src/lib/node/worker/node-worker.ts";
 import type { OpenedNode } from "../../src/lib/node/worker/protocol.ts";
+import type { Logger } from "../../src/lib/platform/log.ts";
 import type { RoleStatus } from "../../src/lib/raft/core/effect.ts";
 import { DEFAULT_TIMING, type NodeId, type Timing } from "../../src/lib/raft/core/types.ts";
 import type { Driver } from "../../src/lib/raft/driver/driver.ts";
 import type { Announcement } from "../../src/lib/raft/driver/driver-deps.ts";
-import type { Logger } from "../../src/lib/raft/ports/log.ts";
 import { STEADY, testFolder, workerOptions } from "../support/live-cluster.ts";
 
 const PAUSES = 10;

@@ -7,6 +7,7 @@
 
 import { randomBytes } from "node:crypto";
 import { createInterface } from "node:readline";
+import type { Logger } from "../../src/lib/platform/log.ts";
 import { realClock } from "../../src/lib/platform/real-clock.ts";
 import { initialState } from "../../src/lib/raft/core/state.ts";
 import { configurationOfVoters, FEATURE_LEVEL_MAX } from "../../src/lib/raft/core/types.ts";
@@ -14,7 +15,6 @@ import { Sessions } from "../../src/lib/raft/driver/apply/sessions.ts";
 import { Driver } from "../../src/lib/raft/driver/driver.ts";
 import { latestChunks } from "../../src/lib/raft/driver/snapshots/snapshot-manager.ts";
 import type { ClientListener } from "../../src/lib/raft/ports/client-listener.ts";
-import type { Logger } from "../../src/lib/raft/ports/log.ts";
 import type { Transport } from "../../src/lib/raft/ports/transport.ts";
 import { openStorage } from "../../src/lib/storage/open-storage.ts";
 import { realFileSystem } from "../../src/lib/storage/real-file-system.ts";

@@ -10,7 +10,7 @@
 import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../src/lib/nats/link.ts";
 import { connectionName } from "../../src/lib/nats/link.ts";
 import { DISCONNECTS } from "../../src/lib/nats/subjects.ts";
-import type { Clock } from "../../src/lib/raft/ports/clock.ts";
+import type { Clock } from "../../src/lib/platform/clock.ts";
 import { matches } from "../../src/lib/wire/subject-pattern.ts";
 
 interface Subscription {

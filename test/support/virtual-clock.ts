@@ -2,7 +2,7 @@
  * A clock that advances only when the test says so. `pass` imitates a running event loop, which fires each timer at its
  * time. `freeze` imitates a blocked thread: time goes by, but no callback runs.
  */
-import type { Clock, Timer, WallClock } from "../../src/lib/raft/ports/clock.ts";
+import type { Clock, Timer, WallClock } from "../../src/lib/platform/clock.ts";
 
 interface Alarm {
   readonly atMs: number;

@@ -5,8 +5,8 @@
 import type { RejectionHook } from "../../lib/client/machine.ts";
 import { type GraftError, isGraftError } from "../../lib/errors.ts";
 import type { PlainError } from "../../lib/node/worker/protocol.ts";
+import { nextTurn } from "../../lib/platform/clock.ts";
 import { realClock } from "../../lib/platform/real-clock.ts";
-import { nextTurn } from "../../lib/raft/ports/clock.ts";
 import type { HandlerError } from "./lab-protocol.ts";
 
 /** This exceeds the number of errors that all nodes throw between a rejection and its arrival at the client. */

@@ -6,9 +6,9 @@
 import { createHash } from "node:crypto";
 import { GraftError } from "../../lib/errors.ts";
 import type { ComparedReplica } from "../../lib/operations/diagnostics/divergence/compared-state.ts";
+import type { Clock } from "../../lib/platform/clock.ts";
+import { inTimeSlices } from "../../lib/platform/time-slices.ts";
 import type { NodeId } from "../../lib/raft/core/types.ts";
-import { inTimeSlices } from "../../lib/raft/driver/apply/time-slices.ts";
-import type { Clock } from "../../lib/raft/ports/clock.ts";
 import type { StateDigest, StatePart } from "../../lib/raft/ports/divergence.ts";
 
 /** A cautious estimate of how fast a state is written out and hashed while all nodes do the same. */

@@ -4,7 +4,7 @@
  * Invariant: a message is held no longer than the active faults could delay it. When the last of them ends,
  * all messages are delivered.
  */
-import type { Timer } from "../../lib/raft/ports/clock.ts";
+import type { Timer } from "../../lib/platform/clock.ts";
 import type { DelayedCopy } from "./link-rules.ts";
 import { type FaultTimers, realFaultTimers } from "./timers.ts";
 

@@ -6,8 +6,8 @@
 import { GraftError } from "../../lib/errors.ts";
 import { withoutCredentials } from "../../lib/given-value.ts";
 import type { NatsLink } from "../../lib/nats/link.ts";
+import type { Clock, WallClock } from "../../lib/platform/clock.ts";
 import type { NodeId } from "../../lib/raft/core/types.ts";
-import type { Clock, WallClock } from "../../lib/raft/ports/clock.ts";
 import type { FileSystem } from "../../lib/storage/file-system.ts";
 import type { Codec } from "../../lib/wire/codec-types.ts";
 import { BusyLoop } from "./busy-loop.ts";

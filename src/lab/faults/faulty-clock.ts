@@ -4,7 +4,7 @@
  * `nowMs` never decreases or jumps, even when the rate changes. No timer fires before its time on this clock, and a
  * new rate also applies to the timers that are already set. Without a fault, the clock equals the host's.
  */
-import type { Clock, Timer, WallClock } from "../../lib/raft/ports/clock.ts";
+import type { Clock, Timer, WallClock } from "../../lib/platform/clock.ts";
 
 export interface ClockFaults {
   readonly clockRate: number;

@@ -2,7 +2,7 @@
  * A line that can be slow or silent: a client's connection, or the way to a disk. Like TCP, it loses nothing and keeps
  * the order. A new delay also applies to what is in transit, so a line that heals delivers everything at once.
  */
-import type { Timer } from "../../lib/raft/ports/clock.ts";
+import type { Timer } from "../../lib/platform/clock.ts";
 import { type FaultTimers, realFaultTimers } from "./timers.ts";
 
 export class SlowLine {

@@ -1,5 +1,5 @@
 /** The timers with which faults hold things back. The simulator passes its own, on virtual time. */
-import type { Clock } from "../../lib/raft/ports/clock.ts";
+import type { Clock } from "../../lib/platform/clock.ts";
 
 export type FaultTimers = Pick<Clock, "nowMs" | "at">;
 

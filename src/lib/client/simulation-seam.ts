@@ -5,7 +5,7 @@
  * The simulator registers a function that returns the simulated process whose code is running. One process can load
  * both the ESM and the CommonJS build of this package, so that function is kept under a global symbol.
  */
-import type { Clock } from "../raft/ports/clock.ts";
+import type { Clock } from "../platform/clock.ts";
 
 /** The simulated process that has called the library. */
 export interface SimulatedCaller {

@@ -4,8 +4,8 @@
  * tried less and less often.
  */
 import { isIP } from "node:net";
-import { type Backoff, backoffMs } from "../raft/ports/backoff.ts";
-import type { Clock } from "../raft/ports/clock.ts";
+import { type Backoff, backoffMs } from "../platform/backoff.ts";
+import type { Clock } from "../platform/clock.ts";
 import { endpointOf, endpointText, LoginRefused } from "./diagnosis.ts";
 import type { ServerAddress } from "./socket.ts";
 import { staggeredRace, withTimeout } from "./staggered-race.ts";

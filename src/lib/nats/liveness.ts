@@ -6,7 +6,7 @@
  * one large message, inside which no ping fits. It gets time in proportion to its size, but only while the server
  * still greets a new connection.
  */
-import type { Clock, Timer } from "../raft/ports/clock.ts";
+import type { Clock, Timer } from "../platform/clock.ts";
 
 const SILENT_INTERVALS_MAX = 2;
 const PING_EVERY_BYTES = 32 * 1024;

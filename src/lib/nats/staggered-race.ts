@@ -2,8 +2,9 @@
  * Runs attempts that overlap, as "Happy Eyeballs" (RFC 8305) does: a slow attempt neither delays the
  * next one nor is cut short.
  */
+
+import type { Clock, Timer } from "../platform/clock.ts";
 import { onAbort } from "../platform/signals.ts";
-import type { Clock, Timer } from "../raft/ports/clock.ts";
 
 export interface RaceOptions<Candidate, Result> {
   readonly clock: Clock;

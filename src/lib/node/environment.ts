@@ -15,6 +15,8 @@ import type { ComparedReplica } from "../operations/diagnostics/divergence/compa
 import type { WhyUpdate } from "../operations/diagnostics/leader-change/history.ts";
 import type { Observation } from "../operations/diagnostics/leader-change/observation.ts";
 import type { Tracing } from "../operations/diagnostics/trace/tracing.ts";
+import type { Clock, WallClock } from "../platform/clock.ts";
+import type { Logger } from "../platform/log.ts";
 import { openMemoryMeter } from "../platform/memory-meter.ts";
 import { realClock } from "../platform/real-clock.ts";
 import type { ThreadMeter } from "../platform/thread-meter.ts";
@@ -23,8 +25,6 @@ import { VERSION } from "../platform/version.ts";
 import type { ServerState } from "../raft/core/state.ts";
 import type { Preferences, Timing } from "../raft/core/types.ts";
 import type { DriverObserver } from "../raft/driver/driver-deps.ts";
-import type { Clock, WallClock } from "../raft/ports/clock.ts";
-import type { Logger } from "../raft/ports/log.ts";
 import type { OpenMemoryMeter } from "../raft/ports/memory.ts";
 import type { StateMachineFactory } from "../raft/ports/state-machine.ts";
 import type { Storage } from "../raft/ports/storage.ts";

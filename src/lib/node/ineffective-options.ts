@@ -1,6 +1,7 @@
 /** Logs a warning for each option that the existing cluster overrides. The node still starts. */
+
+import type { Logger } from "../platform/log.ts";
 import type { NodeReport } from "../raft/driver/report.ts";
-import type { Logger } from "../raft/ports/log.ts";
 
 /** The options as the caller gave them, without defaults. */
 interface GivenOptions {

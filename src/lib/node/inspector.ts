@@ -26,13 +26,13 @@ import type {
 } from "../operations/operator/node-status.ts";
 import { type LimitUse, limitUseOf } from "../operations/probes/limit-use.ts";
 import type { NodeSample } from "../operations/probes/sample.ts";
+import type { Clock, WallClock } from "../platform/clock.ts";
+import type { Logger } from "../platform/log.ts";
 import { termAt } from "../raft/core/log.ts";
 import { allMembers, isVoter } from "../raft/core/quorum.ts";
 import { configurationIn, type ServerState } from "../raft/core/state.ts";
 import { type NodeId, sameMember } from "../raft/core/types.ts";
 import type { NodeReport } from "../raft/driver/report.ts";
-import type { Clock, WallClock } from "../raft/ports/clock.ts";
-import type { Logger } from "../raft/ports/log.ts";
 import type { MemoryUsage } from "../raft/ports/memory.ts";
 import type { CommandNames } from "../store/machine/command-names.ts";
 import type { StoreState } from "../store/state.ts";

@@ -5,8 +5,8 @@
 import serializers from "pino-std-serializers";
 import { isGraftError, isRecord } from "../errors.ts";
 import { errorCopy, nodeErrorCopy } from "../platform/error-copy.ts";
+import type { Logger } from "../platform/log.ts";
 import { hostWallMs } from "../platform/timers.ts";
-import type { Logger } from "../raft/ports/log.ts";
 import { LOG_LEVELS, type LogLevel } from "./worker/protocol.ts";
 
 /** Returns a logger that adds the fields of `base` to every line. */

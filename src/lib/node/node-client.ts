@@ -12,10 +12,10 @@ import { clientClosed, GraftError, invalidOption, isGraftError } from "../errors
 import { adoptNats, connectNats, type NatsLink } from "../nats/connection.ts";
 import { securityFor } from "../nats/credentials.ts";
 import type { NatsAccess } from "../nats/security.ts";
+import type { Logger } from "../platform/log.ts";
 import { realClock } from "../platform/real-clock.ts";
 import type { NodeId } from "../raft/core/types.ts";
 import type { Consistency } from "../raft/ports/client-listener.ts";
-import type { Logger } from "../raft/ports/log.ts";
 import { DEFAULT_NAMESPACE } from "../raft/ports/store.ts";
 import { checkedBytes, proposalOf } from "../wire/client-codec.ts";
 import type { NatsConnection } from "./environment.ts";

@@ -7,13 +7,13 @@
 import { GraftError } from "../errors.ts";
 import type { TransferBy } from "../operations/diagnostics/leader-change/observation.ts";
 import type { NodeSample } from "../operations/probes/sample.ts";
+import type { Logger } from "../platform/log.ts";
 import { sleep } from "../platform/timers.ts";
 import type { MemberChange } from "../raft/core/event.ts";
 import type { StateHash } from "../raft/driver/apply/state-hash.ts";
 import type { Driver } from "../raft/driver/driver.ts";
 import type { NodeReport } from "../raft/driver/report.ts";
 import type { ClientRequest, ClientResponse } from "../raft/ports/client-listener.ts";
-import type { Logger } from "../raft/ports/log.ts";
 import type { Formation } from "../raft/ports/storage.ts";
 import type { MachineDefinition } from "../store/machine/definition.ts";
 import type { FormationRequest, FormationWait } from "../wire/formation-types.ts";

@@ -7,13 +7,13 @@
  */
 
 import { type GraftError, invalidOption } from "../errors.ts";
+import type { Clock, Timer } from "../platform/clock.ts";
 import { callIsolated } from "../platform/isolated-callback.ts";
+import type { Logger } from "../platform/log.ts";
 import { realClock } from "../platform/real-clock.ts";
 import { explainTimeout } from "../platform/timeouts.ts";
 import { withResolvers } from "../platform/with-resolvers.ts";
 import { type Configuration, type NodeId, sameMember } from "../raft/core/types.ts";
-import type { Clock, Timer } from "../raft/ports/clock.ts";
-import type { Logger } from "../raft/ports/log.ts";
 import type { Formation } from "../raft/ports/storage.ts";
 import type { FormationWait } from "../wire/formation-types.ts";
 import { warnOfIneffectiveOptions } from "./ineffective-options.ts";

@@ -1,5 +1,5 @@
 /** Puts a time limit on waiting for a promise. */
-import type { Clock, Timer } from "../raft/ports/clock.ts";
+import type { Clock, Timer } from "./clock.ts";
 import { clearTimeout, setTimeout } from "./timers.ts";
 
 /** Node.js fires a timer with a longer delay at once. */

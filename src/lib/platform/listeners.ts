@@ -11,7 +11,7 @@
  * - The owner warns of a listener that holds up its events with one long call, or whose queue overflows.
  */
 import { invalidOption } from "../errors.ts";
-import type { Clock, Timer } from "../raft/ports/clock.ts";
+import type { Clock, Timer } from "./clock.ts";
 
 export type Listener<E> = (event: E) => unknown;
 

@@ -4,7 +4,7 @@
  * `afterInput` runs in the event loop's check phase, which follows the phase that reads sockets. A timer that fires
  * late after a pause can therefore wait until the frames that arrived during the pause have been read.
  */
-import type { Clock, WallClock } from "../raft/ports/clock.ts";
+import type { Clock, WallClock } from "./clock.ts";
 import { SharedTimer } from "./shared-timer.ts";
 import { clearTimeout, hostNowMs, hostWallMs, setImmediate, setTimeout } from "./timers.ts";
 

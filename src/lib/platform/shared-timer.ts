@@ -8,7 +8,7 @@
  * - When the earliest deadline only moves later, the Node.js timer is left alone. It is armed again when it fires.
  */
 import { AsyncResource } from "node:async_hooks";
-import type { Timer } from "../raft/ports/clock.ts";
+import type { Timer } from "./clock.ts";
 import { clearTimeout, setTimeout } from "./timers.ts";
 
 /** From this duration on, one more millisecond does not matter. */

@@ -2,7 +2,7 @@
 
 import { setMaxListeners } from "node:events";
 import { invalidOption } from "../errors.ts";
-import type { Clock } from "../raft/ports/clock.ts";
+import type { Clock } from "./clock.ts";
 
 /** @throws GraftError INVALID_OPTION under the jsdom of Jest 29 and older, whose signals are incomplete */
 export function checkAbortSignals(): void {

@@ -11,6 +11,8 @@
  * - A trial never changes the replicated state.
  * - The commands of one session keep their order. Other sessions' commands for the store never wait here.
  */
+
+import type { Clock } from "../platform/clock.ts";
 import { entryBytes } from "../raft/core/entry.ts";
 import type { Proposal } from "../raft/core/event.ts";
 import { lastPosition, slice } from "../raft/core/log.ts";
@@ -32,7 +34,6 @@ import type { SlowCalls } from "../raft/driver/apply/slow-calls.ts";
 import type { StateMachineHost } from "../raft/driver/apply/state-machine-host.ts";
 import type { PendingProposals } from "../raft/driver/requests/pending-proposals.ts";
 import { type ClientResponse, failureResponse, type Respond } from "../raft/ports/client-listener.ts";
-import type { Clock } from "../raft/ports/clock.ts";
 import type { CommandNames } from "../store/machine/command-names.ts";
 import type { OutcomeEntries, OutcomeParts } from "../store/machine/outcomes.ts";
 import type { CommandGate } from "./command-gate.ts";

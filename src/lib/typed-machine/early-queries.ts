@@ -3,10 +3,10 @@
  * its own `initial` has returned, which may never have been the state of the cluster.
  */
 
+import type { Clock } from "../platform/clock.ts";
 import type { ServerState } from "../raft/core/state.ts";
 import { type PendingProposals, refused } from "../raft/driver/requests/pending-proposals.ts";
 import type { ClientResponse, Respond } from "../raft/ports/client-listener.ts";
-import type { Clock } from "../raft/ports/clock.ts";
 import { hasReplicatedState } from "../raft/ports/typed-machine.ts";
 import type { CommandNames } from "../store/machine/command-names.ts";
 import type { CommandGate } from "./command-gate.ts";

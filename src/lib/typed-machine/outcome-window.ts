@@ -6,12 +6,12 @@
  * the leader runs no typed command and logs no part. An outcome that is about as small as its command is not counted.
  */
 
+import type { Clock } from "../platform/clock.ts";
+import { BATCHED_PATH, FlowWindow } from "../platform/flow-window.ts";
 import type { Proposal } from "../raft/core/event.ts";
 import type { ServerState } from "../raft/core/state.ts";
 import { commitLatencyMs } from "../raft/driver/requests/commit-latency.ts";
 import type { PendingProposals } from "../raft/driver/requests/pending-proposals.ts";
-import type { Clock } from "../raft/ports/clock.ts";
-import { BATCHED_PATH, FlowWindow } from "../raft/ports/flow-window.ts";
 
 /** This window covers a longer time than that for commands, so it holds back only what that one fails to see. */
 const WINDOW = { ...BATCHED_PATH, gain: 4, targetMs: 50, bytesMin: 256 * 1024, bytesMax: 8 * 1024 * 1024 };

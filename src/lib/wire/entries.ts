@@ -5,9 +5,10 @@
  * The entries of one message have consecutive indexes, and their terms never decrease. Encoding throws otherwise.
  * Decoding also rejects an entry whose term is above the leader's.
  */
+
+import { copyEntry } from "../platform/entry-pages.ts";
 import type { Entry } from "../raft/core/entry.ts";
 import type { LogPosition, Term } from "../raft/core/types.ts";
-import { copyEntry } from "../raft/driver/apply/entry-pages.ts";
 import type { DecodeProblem } from "./codec-types.ts";
 import { configurationFrom, wireConfiguration } from "./configurations.ts";
 import { checkedCount, isCount } from "./counts.ts";

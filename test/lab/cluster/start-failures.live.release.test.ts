@@ -6,7 +6,7 @@ import { startBroker } from "../../../src/lab/broker/server.ts";
 import { type Cluster, type ClusterOptions, startCluster } from "../../../src/lab/cluster/cluster.ts";
 import { FRAME_BYTES_SENT_MAX } from "../../../src/lib/node/assemble-driver.ts";
 import { openNode } from "../../../src/lib/node/open-node.ts";
-import type { Logger } from "../../../src/lib/raft/ports/log.ts";
+import type { Logger } from "../../../src/lib/platform/log.ts";
 import {
   nobodysAddress,
   ownTemporaryFolder,

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { backoffMs } from "../../../src/lib/raft/ports/backoff.ts";
+import { backoffMs } from "../../../src/lib/platform/backoff.ts";
 
 test("backoffMs doubles the wait after each attempt, from firstMs up to maxMs", () => {
   const waits = [0, 1, 2, 3, 5000].map((earlier) => backoffMs({ firstMs: 100, maxMs: 500 }, earlier));

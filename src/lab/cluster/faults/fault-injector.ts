@@ -11,8 +11,8 @@
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { type ErrorCode, type GraftError, invalidOption, isGraftError } from "../../../lib/errors.ts";
+import type { Timer } from "../../../lib/platform/clock.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
-import type { Timer } from "../../../lib/raft/ports/clock.ts";
 import type { ActiveFault, InjectOptions } from "../../faults/active-fault.ts";
 import type { Fault } from "../../faults/fault.ts";
 import {

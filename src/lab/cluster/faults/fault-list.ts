@@ -6,8 +6,8 @@
  */
 import { inspect } from "node:util";
 import { invalidOption, isRecord } from "../../../lib/errors.ts";
+import type { Timer } from "../../../lib/platform/clock.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
-import type { Timer } from "../../../lib/raft/ports/clock.ts";
 import type { ActiveFault } from "../../faults/active-fault.ts";
 import type { Fault } from "../../faults/fault.ts";
 import { countIn, type HitCounter, newHitCounter } from "../../faults/hits.ts";

@@ -5,8 +5,8 @@
  */
 import { connectNats, type NatsOptions } from "../../../lib/nats/connection.ts";
 import type { NatsLink } from "../../../lib/nats/link.ts";
+import type { Clock, Timer, WallClock } from "../../../lib/platform/clock.ts";
 import { realClock } from "../../../lib/platform/real-clock.ts";
-import type { Clock, Timer, WallClock } from "../../../lib/raft/ports/clock.ts";
 import { FaultyLink } from "../../faults/faulty-link.ts";
 import { GatedLink } from "../../faults/gated-link.ts";
 import type { ScenarioProcess } from "../../workload/clients/process.ts";

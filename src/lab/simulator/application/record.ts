@@ -1,8 +1,8 @@
 /** What one run of an application leaves behind: its story, its tally and its first failure. */
 import type { ClaimRequest } from "../../../lib/client/values/claim-request.ts";
 import { invalidOption } from "../../../lib/errors.ts";
+import type { Clock } from "../../../lib/platform/clock.ts";
 import { WAIT_MS_MAX } from "../../../lib/raft/core/types.ts";
-import type { Clock } from "../../../lib/raft/ports/clock.ts";
 import { LockKind } from "../../../lib/wire/store-messages.ts";
 import type { Rng } from "../../rng.ts";
 import type { SimulatedEnvironment } from "../environment/environment.ts";

@@ -8,7 +8,7 @@ import { JOBS_PREFIX } from "../../../lib/client/jobs/records.ts";
 import type { TracedCall } from "../../../lib/client/monitor/call-tracer.ts";
 import { CALL_TIMEOUT_MS, type ProposalClient } from "../../../lib/client/session/session-client.ts";
 import type { ClaimRequest } from "../../../lib/client/values/claim-request.ts";
-import type { Logger } from "../../../lib/raft/ports/log.ts";
+import type { Logger } from "../../../lib/platform/log.ts";
 import type { SimulatedLink } from "../environment/link.ts";
 import type { SimulatedProcess } from "../environment/process.ts";
 import { errorNameOf, errorTextOf } from "./blame.ts";

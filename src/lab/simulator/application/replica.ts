@@ -3,7 +3,7 @@ import { format } from "node:util";
 import type { Graft, GraftOverDeps } from "../../../lib/client/graft.ts";
 import type { TracedCall } from "../../../lib/client/monitor/call-tracer.ts";
 import { neverSettled } from "../../../lib/client/simulation-seam.ts";
-import type { Clock } from "../../../lib/raft/ports/clock.ts";
+import type { Clock } from "../../../lib/platform/clock.ts";
 import { SimulatedProcess } from "../environment/process.ts";
 import { errorNameOf, isInterruption, mayBeGivingUp } from "./blame.ts";
 import type { RequestChain } from "./deadlocks.ts";

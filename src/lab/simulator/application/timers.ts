@@ -6,7 +6,7 @@
  * taken over while it is constructed.
  */
 import { AsyncResource } from "node:async_hooks";
-import type { Timer } from "../../../lib/raft/ports/clock.ts";
+import type { Timer } from "../../../lib/platform/clock.ts";
 import type { Host } from "../environment/host.ts";
 
 type Callback = (...args: unknown[]) => void;

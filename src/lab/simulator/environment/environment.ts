@@ -1,7 +1,7 @@
 /** The environment in which a seed or a scenario runs: virtual time, NATS, the nodes and the checkers. */
 
 import { type Graft, type GraftOverDeps, graftOver } from "../../../lib/client/graft.ts";
-import type { Logger } from "../../../lib/raft/ports/log.ts";
+import type { Logger } from "../../../lib/platform/log.ts";
 import type { Rng } from "../../rng.ts";
 import { type InTransit, SimulatedBroker } from "./broker.ts";
 import { Checkers, type Violation } from "./checkers.ts";

@@ -9,7 +9,7 @@
  * computing: it moves the process's clocks ahead of true time. The process's messages and its next callback then wait
  * until true time has caught up.
  */
-import type { Clock, Timer, WallClock } from "../../../lib/raft/ports/clock.ts";
+import type { Clock, Timer, WallClock } from "../../../lib/platform/clock.ts";
 import type { EventLoop, Scheduled } from "./event-loop.ts";
 
 /** The first reading of a monotonic clock. It is not 0, because a real one begins at an arbitrary number. */

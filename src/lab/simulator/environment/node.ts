@@ -7,13 +7,13 @@
 
 import { isGraftError } from "../../../lib/errors.ts";
 import { type OpenNode, openNode } from "../../../lib/node/open-node.ts";
+import type { Logger } from "../../../lib/platform/log.ts";
 import type { Message } from "../../../lib/raft/core/message.ts";
 import type { ServerState } from "../../../lib/raft/core/state.ts";
 import { FEATURE_LEVEL_MAX, type Member, type Preferences, sameMember } from "../../../lib/raft/core/types.ts";
 import type { Driver } from "../../../lib/raft/driver/driver.ts";
 import type { Announcement } from "../../../lib/raft/driver/driver-deps.ts";
 import type { ClientRequest, Consistency, Respond } from "../../../lib/raft/ports/client-listener.ts";
-import type { Logger } from "../../../lib/raft/ports/log.ts";
 import type { StateMachineFactory } from "../../../lib/raft/ports/state-machine.ts";
 import type { Formation } from "../../../lib/raft/ports/storage.ts";
 import type { FormationRequest, FormationWait } from "../../../lib/wire/formation-types.ts";

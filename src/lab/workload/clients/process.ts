@@ -3,7 +3,7 @@
  */
 
 import type { NatsLink } from "../../../lib/nats/link.ts";
-import type { Clock } from "../../../lib/raft/ports/clock.ts";
+import type { Clock } from "../../../lib/platform/clock.ts";
 
 export interface ScenarioProcess {
   readonly cluster: string;

@@ -7,7 +7,7 @@
  */
 
 import type { WatchBatch } from "../../../lib/client/watch/watch.ts";
-import type { Clock } from "../../../lib/raft/ports/clock.ts";
+import type { Clock } from "../../../lib/platform/clock.ts";
 import { CoordinationCheckers, type CoordinationViolation } from "../../checkers/coordination/coordination-checkers.ts";
 import type { CoordinationEvent, SeenChange } from "../../checkers/coordination/events.ts";
 

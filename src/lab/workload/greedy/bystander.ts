@@ -5,9 +5,9 @@
  */
 
 import { reasonOf } from "../../../lib/errors.ts";
+import type { Clock } from "../../../lib/platform/clock.ts";
 import { within } from "../../../lib/platform/deadline.ts";
 import { abortablePause, onAbort } from "../../../lib/platform/signals.ts";
-import type { Clock } from "../../../lib/raft/ports/clock.ts";
 import { type LoadClient, numberedValue, numberOf } from "./load-client.ts";
 
 export interface Harm {

@@ -1,8 +1,8 @@
 /** Passes a client's requests on until it is closed, and then waits for the commands that are still under way. */
 
+import type { Clock } from "../../platform/clock.ts";
 import { within } from "../../platform/deadline.ts";
 import type { Target } from "../../raft/ports/client-listener.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
 import { proposalOf } from "../../wire/client-codec.ts";
 import type { ClientProposal } from "../../wire/proposal.ts";
 import type { CallOptions } from "../session/arguments.ts";

@@ -11,8 +11,8 @@ import {
 } from "../../errors.ts";
 import { numberIfNumeric } from "../../given-value.ts";
 import { limitExceeded, type Oversized, tooLarge } from "../../limit-errors.ts";
+import type { Clock } from "../../platform/clock.ts";
 import { abortable, abortablePause } from "../../platform/signals.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
 import type { LifetimeRule } from "../../raft/ports/lifetime-rule.ts";
 import { hasExtendedBody } from "../../raft/ports/store.ts";
 import { byteStringOf } from "../../store/keys/bytes.ts";

@@ -3,9 +3,9 @@
  * claim.
  */
 
+import { type Backoff, backoffMs } from "../../platform/backoff.ts";
+import type { Logger } from "../../platform/log.ts";
 import { abortablePause, onAbort, sharedController, unlessAborted, untilAborted } from "../../platform/signals.ts";
-import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
-import type { Logger } from "../../raft/ports/log.ts";
 import { LockKind } from "../../wire/store-messages.ts";
 import { hasCode, isTemporary } from "../calls/store-access.ts";
 import { acquire, type ClientClaim } from "../claims/claim.ts";

@@ -11,8 +11,8 @@
  * so it soon exceeds the life of a replica that keeps dying at its start. No safety rule depends on the marks.
  */
 
+import { type Backoff, backoffMs } from "../../platform/backoff.ts";
 import { abortablePause, onAbort } from "../../platform/signals.ts";
-import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
 import { textsUnder } from "../kv/texts.ts";
 import { HEALTHY_MS, type JobTask } from "./job.ts";
 import { JOBS_PREFIX } from "./records.ts";

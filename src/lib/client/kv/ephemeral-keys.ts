@@ -8,8 +8,8 @@
  * Invariant: a key that ends with the lease is written again, or the event `claimLost` names it.
  */
 
+import { type Backoff, backoffMs } from "../../platform/backoff.ts";
 import { abortablePause } from "../../platform/signals.ts";
-import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
 import { ConditionKind, type Transaction } from "../../wire/store-messages.ts";
 import { hasCode, isTemporary, type Result } from "../calls/store-access.ts";
 import type { ClientContext } from "../context.ts";

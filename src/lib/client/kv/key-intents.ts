@@ -2,7 +2,7 @@
  * Remembers what a client wants to become of each of its ephemeral keys when the lease ends. The latest write of a key
  * decides that from the moment at which it is sent, unless it turns out to have changed nothing.
  */
-import type { Clock } from "../../raft/ports/clock.ts";
+import type { Clock } from "../../platform/clock.ts";
 import { hasCode } from "../calls/store-access.ts";
 import type { ClientLease } from "../lease/lease.ts";
 import type { CheckedWrite } from "./transactions.ts";

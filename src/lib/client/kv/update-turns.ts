@@ -4,11 +4,12 @@
  *
  * The turns only save work. The conditional write keeps an update correct, even if two turns overlap.
  */
+
+import type { Clock, Timer } from "../../platform/clock.ts";
 import { Latch } from "../../platform/latch.ts";
 import { LinkedSet } from "../../platform/linked-set.ts";
 import { abortable, onAbort } from "../../platform/signals.ts";
 import { explainTimeout } from "../../platform/timeouts.ts";
-import type { Clock, Timer } from "../../raft/ports/clock.ts";
 
 /**
  * A turn passes on after this time, because the application's function may be slow, or may wait

@@ -3,9 +3,9 @@
  * conflict repeats all three.
  */
 import { GraftError } from "../../errors.ts";
+import { type Backoff, backoffMs } from "../../platform/backoff.ts";
+import type { Clock } from "../../platform/clock.ts";
 import { abortable, abortablePause, linkSignals } from "../../platform/signals.ts";
-import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
 import type { Expectation } from "../../store/keys/format.ts";
 import type { ClientContext } from "../context.ts";
 import type { CasOutcome } from "../session/kv-client.ts";

@@ -8,8 +8,8 @@
  * the first result. Otherwise the decision could have fallen between the two, so a new request replaces the stream.
  */
 
+import { type Clock, nextTurn } from "../../platform/clock.ts";
 import { onAbort } from "../../platform/signals.ts";
-import { type Clock, nextTurn } from "../../raft/ports/clock.ts";
 import { AWAITED_CLAIMS_MAX } from "../../store/limits.ts";
 import { rangesOf } from "../../wire/claim-ranges.ts";
 import { ClaimState } from "../../wire/store-messages.ts";

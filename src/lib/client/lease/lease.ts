@@ -14,10 +14,10 @@
  */
 
 import { isGraftError } from "../../errors.ts";
+import type { Clock, Timer, WallClock } from "../../platform/clock.ts";
 import { Latch } from "../../platform/latch.ts";
 import { abortable } from "../../platform/signals.ts";
 import { holderMarginMs } from "../../raft/core/types.ts";
-import type { Clock, Timer, WallClock } from "../../raft/ports/clock.ts";
 import type { ClaimOrder } from "../../wire/proposal.ts";
 import type { ExtendedCommand, GrantLease, LeaseRef } from "../../wire/store-messages.ts";
 import { hasCode, isTemporary, type Result, type StoreAccess } from "../calls/store-access.ts";

@@ -5,7 +5,7 @@
  * Invariant: a query is shared only until it is sent. A query in flight may have been answered from a state that is
  * older than the last result of a live query that joins later.
  */
-import { type Clock, nextTurn } from "../../raft/ports/clock.ts";
+import { type Clock, nextTurn } from "../../platform/clock.ts";
 import { SharedRequest } from "./shared-request.ts";
 
 /**

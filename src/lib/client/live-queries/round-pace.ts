@@ -3,8 +3,9 @@
  * calls. The pause is a multiple of the last round's *delay*: the time that the round took beyond that of the quickest
  * reads, and so has waited for the leader or for the connection. A wrong estimate costs only time.
  */
+
+import type { Clock } from "../../platform/clock.ts";
 import { abortablePause } from "../../platform/signals.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
 import type { SessionActivity } from "../session/activity.ts";
 import { QUERIES_IN_FLIGHT_MAX } from "./query-rounds.ts";
 

@@ -10,8 +10,8 @@
  * one call, from its first `next()` until it ends.
  */
 import { tracingChannel } from "node:diagnostics_channel";
+import type { Clock } from "../../platform/clock.ts";
 import { errorCopy } from "../../platform/error-copy.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
 import { isRefusedBySimulation, neverSettled } from "../simulation-seam.ts";
 import type { ClientMonitor } from "./monitor.ts";
 

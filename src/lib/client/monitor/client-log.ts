@@ -3,9 +3,9 @@
  * message can flood the log. The logger never gets an error itself, whose fields may hold secrets.
  */
 import { invalidOption } from "../../errors.ts";
+import type { Clock } from "../../platform/clock.ts";
 import { errorCopy } from "../../platform/error-copy.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
-import type { Logger } from "../../raft/ports/log.ts";
+import type { Logger } from "../../platform/log.ts";
 import { errorText } from "./log-text.ts";
 
 const LEVELS = ["debug", "info", "warn", "error"] as const;

@@ -2,9 +2,9 @@
 
 import { reasonOf } from "../../errors.ts";
 import { causesOf } from "../../platform/error-causes.ts";
+import type { Logger } from "../../platform/log.ts";
 import { emitWarning } from "../../platform/stderr.ts";
 import { causeText, thrownText } from "../../platform/thrown-text.ts";
-import type { Logger } from "../../raft/ports/log.ts";
 import { isInstanceOf, textPropertyOf } from "../../thrown-value.ts";
 
 const ERROR_CHARACTERS_MAX = 500;

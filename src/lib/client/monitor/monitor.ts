@@ -1,12 +1,12 @@
 /** What an application can see of its client: the state, the events, the log and the counters. */
 
 import { type ErrorCode, type GraftError, isGraftError } from "../../errors.ts";
+import type { Clock } from "../../platform/clock.ts";
 import { type ListenerOwner, Listeners, type ListenersOf } from "../../platform/listeners.ts";
+import type { Logger } from "../../platform/log.ts";
 import { linkSignals, onAbort } from "../../platform/signals.ts";
 import { emitWarning } from "../../platform/stderr.ts";
 import { thrownText } from "../../platform/thrown-text.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
-import type { Logger } from "../../raft/ports/log.ts";
 import type { ShortTtl } from "../lease/lease-ttl.ts";
 import type { SessionActivity } from "../session/activity.ts";
 import type { ClusterTiming } from "../session/cluster-timing.ts";

@@ -4,7 +4,7 @@
  */
 
 import type { ErrorCode } from "../../errors.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
+import type { Clock } from "../../platform/clock.ts";
 import { ClusterTiming } from "./cluster-timing.ts";
 import { Reachability } from "./reachability.ts";
 import { ReplyRoute } from "./reply-route.ts";

@@ -11,7 +11,7 @@
  *   data. Clients that share a link would therefore mistake each other's queue for the base delay, and lengthen that
  *   queue with every probe.
  */
-import { BATCHED_PATH, type Flight, FlowWindow } from "../../raft/ports/flow-window.ts";
+import { BATCHED_PATH, type Flight, FlowWindow } from "../../platform/flow-window.ts";
 import type { AttemptDeps } from "./attempts.ts";
 
 const WINDOW = { ...BATCHED_PATH, targetMs: 40, bytesMin: 8 * 1024, bytesMax: 4 * 1024 * 1024 };

@@ -23,12 +23,12 @@ import { natsRefused } from "../../nats/errors.ts";
 import type { LinkFrame, NatsLink } from "../../nats/link.ts";
 import { awaitRefusals, trySubject } from "../../nats/refusals.ts";
 import { members, operatorInbox } from "../../nats/subjects.ts";
+import type { Clock } from "../../platform/clock.ts";
 import { within } from "../../platform/deadline.ts";
 import { realClock } from "../../platform/real-clock.ts";
 import { namingCluster } from "../../platform/timeouts.ts";
 import { withResolvers } from "../../platform/with-resolvers.ts";
 import type { NodeId } from "../../raft/core/types.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
 import type { MembersReport, MembersRequest } from "../../raft/ports/members.ts";
 import {
   answerFrom,

@@ -5,7 +5,7 @@
 import { isRecord } from "../../errors.ts";
 import type { LinkFrame, NatsLink } from "../../nats/link.ts";
 import { operatorInbox, operatorRequest } from "../../nats/subjects.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
+import type { Clock } from "../../platform/clock.ts";
 import { objectIn } from "../../wire/json.ts";
 import { isName } from "../../wire/names.ts";
 import { ClusterPin } from "./cluster-pin.ts";

@@ -1,7 +1,7 @@
 /** The loop in which the operator's clients repeat a request until it is answered or its time is up. */
 import type { GraftError } from "../../errors.ts";
+import type { Clock } from "../../platform/clock.ts";
 import { abortablePause } from "../../platform/signals.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
 
 export type AttemptResult<Answer> =
   | { readonly type: "answered"; readonly answer: Answer }

@@ -6,7 +6,7 @@
  * after everything that was in transit.
  */
 import type { NatsLink } from "../../nats/link.ts";
-import type { Clock, Timer } from "../../raft/ports/clock.ts";
+import type { Clock, Timer } from "../../platform/clock.ts";
 import type { RequestOptions, RequestOutcome } from "./transport.ts";
 
 /**

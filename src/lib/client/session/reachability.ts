@@ -10,7 +10,7 @@
  */
 import { GraftError, NO_LEADER_CAUSES } from "../../errors.ts";
 import type { NatsLink } from "../../nats/link.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
+import type { Clock } from "../../platform/clock.ts";
 
 /**
  * How long attempts must fail before the cluster counts as having no leader. It outlasts an election, which takes about

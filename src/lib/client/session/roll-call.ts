@@ -1,6 +1,6 @@
 /** Asks whether any node of a cluster runs, whatever its role. `node/server/roll-call.ts` answers. */
 import type { NatsLink } from "../../nats/link.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
+import type { Clock } from "../../platform/clock.ts";
 import { encodeRollCall } from "../../wire/listener-events.ts";
 import type { RequestOutcome } from "./transport.ts";
 

@@ -3,7 +3,7 @@
  * request. A full batch does not wait for the end of the turn. A batch never exceeds the server's payload limit, and a
  * request that fills a message is sent alone.
  */
-import type { Clock } from "../../raft/ports/clock.ts";
+import type { Clock } from "../../platform/clock.ts";
 import { BATCH_REQUESTS_MAX } from "../../wire/client-batches.ts";
 import type { PendingRequest } from "./pending-requests.ts";
 

@@ -9,7 +9,7 @@
  * request counts at a time. The leader has therefore checked every cursor that is advanced.
  */
 import { isGraftError } from "../../errors.ts";
-import { type Clock, nextTurn } from "../../raft/ports/clock.ts";
+import { type Clock, nextTurn } from "../../platform/clock.ts";
 import { WATCH_MANY_PREFIXES_MAX } from "../../store/limits.ts";
 import type { Change, Decoded, StoreQuery, WatchResult } from "../../wire/store-messages.ts";
 import type { QueryResult, StoreAccess } from "../calls/store-access.ts";

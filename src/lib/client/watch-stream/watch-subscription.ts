@@ -1,5 +1,5 @@
 /** One watch's part of a shared read: its cursor, and the changes that its consumer has not taken yet. */
-import type { Clock } from "../../raft/ports/clock.ts";
+import type { Clock } from "../../platform/clock.ts";
 import type { Change, Cursor, Decoded } from "../../wire/store-messages.ts";
 import { HOLD_MS } from "../calls/store-access.ts";
 

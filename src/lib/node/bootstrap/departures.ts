@@ -12,11 +12,11 @@
  */
 
 import { GraftError, isGraftError } from "../../errors.ts";
+import type { Clock, Timer } from "../../platform/clock.ts";
+import type { Logger } from "../../platform/log.ts";
 import { type Member, type NodeId, sameMember } from "../../raft/core/types.ts";
 import { supervised } from "../../raft/driver/driver-errors.ts";
-import type { Clock, Timer } from "../../raft/ports/clock.ts";
 import type { DepartureHost } from "../../raft/ports/departure-host.ts";
-import type { Logger } from "../../raft/ports/log.ts";
 import { REMOVAL_TIMEOUT_MS } from "../../raft/ports/members.ts";
 import type { FormationMessage, FormedBody } from "../../wire/formation-types.ts";
 import { REMOVAL_TIMEOUT_MS_MAX } from "../../wire/members-messages.ts";

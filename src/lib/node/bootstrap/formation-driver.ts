@@ -7,12 +7,12 @@
  */
 
 import { GraftError, isGraftError } from "../../errors.ts";
+import type { Clock, Timer } from "../../platform/clock.ts";
+import type { Logger } from "../../platform/log.ts";
 import { type Resolvers, withResolvers } from "../../platform/with-resolvers.ts";
 import type { Member, NodeId } from "../../raft/core/types.ts";
 import { supervised } from "../../raft/driver/driver-errors.ts";
-import type { Clock, Timer } from "../../raft/ports/clock.ts";
 import type { DepartureHost } from "../../raft/ports/departure-host.ts";
-import type { Logger } from "../../raft/ports/log.ts";
 import type { Formation } from "../../raft/ports/storage.ts";
 import type {
   FormationMessage,

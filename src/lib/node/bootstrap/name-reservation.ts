@@ -8,9 +8,9 @@
  * on. That one answers newcomers until its nodes run and do so themselves.
  */
 
+import type { Clock } from "../../platform/clock.ts";
 import { withResolvers } from "../../platform/with-resolvers.ts";
 import type { Member } from "../../raft/core/types.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
 import type { Formation } from "../../raft/ports/storage.ts";
 import type { FormationBody, FormationMessage, FormationTransport } from "../../wire/formation-types.ts";
 import { clusterExists, namesOf } from "./formation-driver.ts";

@@ -13,11 +13,11 @@
  */
 
 import { GraftError } from "../../errors.ts";
+import type { Clock } from "../../platform/clock.ts";
 import type { Cause, RoleStatus } from "../../raft/core/effect.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import { duplicateId, withErrorCode } from "../../raft/driver/driver-errors.ts";
 import { type Drained, Inbox } from "../../raft/driver/inbox.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
 import { BallotWriter } from "./ballot-writer.ts";
 import { electionStatusOf, restsOnNamedVotes, stepElection } from "./election.ts";
 import type { GraftReport } from "./election-report.ts";

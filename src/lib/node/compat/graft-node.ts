@@ -14,6 +14,7 @@ import { securityFor } from "../../nats/credentials.ts";
 import { checkNatsOption, warnOfUnknownNats } from "../../nats/option-checks.ts";
 import type { NatsOptions } from "../../nats/options.ts";
 import type { NatsSecurity } from "../../nats/security.ts";
+import type { Clock } from "../../platform/clock.ts";
 import { nodeErrorCopy } from "../../platform/error-copy.ts";
 import { type Listener, Listeners, type ListenersOf, listenersFor } from "../../platform/listeners.ts";
 import { optionalOptions } from "../../platform/optional-options.ts";
@@ -29,7 +30,6 @@ import {
   type Timing,
   timingProblem,
 } from "../../raft/core/types.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
 import type { FileSystem } from "../../storage/file-system.ts";
 import { realFileSystem } from "../../storage/real-file-system.ts";
 import { isGoCluster, isName } from "../../wire/names.ts";

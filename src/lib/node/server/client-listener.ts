@@ -40,6 +40,7 @@ import {
   whoListens,
 } from "../../nats/subjects.ts";
 import type { ClientLoad, ClientUse } from "../../operations/client-load.ts";
+import type { Clock } from "../../platform/clock.ts";
 import { freeIfLarge } from "../../platform/large-buffers.ts";
 import { realClock } from "../../platform/real-clock.ts";
 import {
@@ -53,7 +54,6 @@ import {
   type OnRequest,
   type Respond,
 } from "../../raft/ports/client-listener.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { canonicalRequest } from "../../wire/canonical-request.ts";
 import { COMMAND_BYTES_MAX, RESPONSE_BYTES_MAX } from "../../wire/client-codec.ts";

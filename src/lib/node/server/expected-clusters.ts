@@ -7,7 +7,7 @@
  * for the other.
  */
 import type { ExpectedCluster } from "../../operations/operator/node-status.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
+import type { Clock } from "../../platform/clock.ts";
 import { isName } from "../../wire/names.ts";
 import type { Rivals } from "../transport/rivals.ts";
 

@@ -19,7 +19,7 @@
 
 import type { LinkFrame, LinkSubscription, NatsLink } from "../../nats/link.ts";
 import { events, isAnswerable, LEADERS, subscriptionToEvents } from "../../nats/subjects.ts";
-import type { Clock, Timer } from "../../raft/ports/clock.ts";
+import type { Clock, Timer } from "../../platform/clock.ts";
 import { objectIn } from "../../wire/json.ts";
 import { isName } from "../../wire/names.ts";
 

@@ -11,8 +11,8 @@
 import { statSync } from "node:fs";
 import { type GraftError, invalidOption, reasonOf } from "../../errors.ts";
 import type { TransportLog } from "../../nats/log.ts";
+import type { Clock } from "../../platform/clock.ts";
 import { readSecretFile } from "../../platform/secret-file.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
 import type { KeySource } from "../../wire/signature.ts";
 
 const POLL_INTERVAL_MS = 1000;

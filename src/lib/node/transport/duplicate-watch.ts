@@ -16,7 +16,7 @@
  * causes one presence frame, which gets no reply. If frames are lost, the next frame from either side restarts the
  * exchange.
  */
-import type { Clock, Timer } from "../../raft/ports/clock.ts";
+import type { Clock, Timer } from "../../platform/clock.ts";
 
 export const PRESENCE_GAP_MS = 50;
 export const FAREWELL_GAP_MS = 60;

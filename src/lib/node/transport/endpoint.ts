@@ -12,9 +12,9 @@
 
 import { type OnceLog, onceLog, type TransportLog } from "../../nats/log.ts";
 import { type Addresses, fromAll, fromTo, parseSubject } from "../../nats/subjects.ts";
+import type { Clock } from "../../platform/clock.ts";
 import type { Message } from "../../raft/core/message.ts";
 import type { NodeId } from "../../raft/core/types.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
 import type { TransportCounters, TransportHandlers, TransportIdentity } from "../../raft/ports/transport.ts";
 import { unverifiedHeartbeatCluster } from "../../wire/codec.ts";
 import type { Codec, DecodeProblem, Frame } from "../../wire/codec-types.ts";

@@ -16,8 +16,8 @@ import type { LinkFrame, NatsLink } from "../../nats/link.ts";
 import { connectionName } from "../../nats/link.ts";
 import { type OnceLog, onceLog, type TransportLog } from "../../nats/log.ts";
 import { DISCONNECTS, liveness } from "../../nats/subjects.ts";
+import type { Clock } from "../../platform/clock.ts";
 import type { NodeId, Term } from "../../raft/core/types.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
 import type { DetectorReport, HintSources } from "../../raft/ports/transport.ts";
 import { objectIn } from "../../wire/json.ts";
 

@@ -16,11 +16,11 @@ import type { LinkFrame, NatsLink } from "../../nats/link.ts";
 import { RETRY_WAIT_MS } from "../../nats/link.ts";
 import { type OnceLog, onceLog, type TransportLog } from "../../nats/log.ts";
 import { appliedBy, subscriptionToAll, subscriptionToOne, subscriptionToOwnName } from "../../nats/subjects.ts";
+import type { Clock, Timer } from "../../platform/clock.ts";
 import { freeIfLarge } from "../../platform/large-buffers.ts";
 import { type Resolvers, withResolvers } from "../../platform/with-resolvers.ts";
 import type { Message } from "../../raft/core/message.ts";
 import type { NodeId } from "../../raft/core/types.ts";
-import type { Clock, Timer } from "../../raft/ports/clock.ts";
 import {
   ALL_HINTS,
   type DetectorReport,

@@ -2,7 +2,7 @@
  * Remembers the *rivals* of a node: other clusters of the same name whose leaders it hears. A rival is forgotten soon
  * after it has fallen silent.
  */
-import type { Clock } from "../../raft/ports/clock.ts";
+import type { Clock } from "../../platform/clock.ts";
 
 /**
  * A rival is remembered for this long, or for three heartbeat intervals if that is more. It is below a client's default

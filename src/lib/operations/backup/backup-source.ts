@@ -8,11 +8,11 @@
 
 import { causedError, reasonError } from "../../errors.ts";
 import type { NatsLink } from "../../nats/link.ts";
+import type { WallClock } from "../../platform/clock.ts";
 import { within } from "../../platform/deadline.ts";
+import type { Logger } from "../../platform/log.ts";
 import { clearTimeout, setTimeout } from "../../platform/timers.ts";
 import type { NodeId } from "../../raft/core/types.ts";
-import type { WallClock } from "../../raft/ports/clock.ts";
-import type { Logger } from "../../raft/ports/log.ts";
 import type { PinnedSnapshot, SnapshotSupplier } from "../../raft/ports/snapshots.ts";
 import type { OperatorHandler } from "../operator/listener.ts";
 import {

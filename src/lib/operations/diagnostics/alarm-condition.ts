@@ -2,9 +2,10 @@
  * One measurement that may exceed its limit, and the alarm that it raises. It remembers the terms that its latest
  * alarms have lasted through, so that a status can show an ended alarm with the leader change of that time.
  */
+
+import type { Logger } from "../../platform/log.ts";
 import type { ServerState } from "../../raft/core/state.ts";
 import type { Term } from "../../raft/core/types.ts";
-import type { Logger } from "../../raft/ports/log.ts";
 import type { Alarm, EndedAlarm } from "../operator/node-status.ts";
 import type { TimeSpan } from "./leader-change/stalls.ts";
 

@@ -6,10 +6,10 @@
  * of a function, because V8 names a function after the key under which it was found.
  */
 import { types } from "node:util";
+import type { Clock } from "../../platform/clock.ts";
+import type { Logger } from "../../platform/log.ts";
+import { QuietPeriods } from "../../platform/quiet-periods.ts";
 import type { HandlerName } from "../../raft/driver/apply/slow-calls.ts";
-import { QuietPeriods } from "../../raft/driver/quiet-periods.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
-import type { Logger } from "../../raft/ports/log.ts";
 import { textPropertyOf } from "../../thrown-value.ts";
 
 const HANDLER_BUG = "a handler of the state machine threw an error that looks like a bug";

@@ -2,13 +2,14 @@
  * Names what slows a node down: its disk, a round trip that is too long for the leader's lease, or queued commands or
  * reads. Each is an alarm, and is logged when it begins and when it ends. The monitor only reads the core's state.
  */
+
+import type { Logger } from "../../platform/log.ts";
 import type { Lease } from "../../raft/core/effect.ts";
 import { majorityHasSpace } from "../../raft/core/extensions/full-disks.ts";
 import { heartbeatIntervalMs } from "../../raft/core/extensions/lease.ts";
 import { HUNG_SYNC_MS, ownSyncMs, pendingSyncMs, SLOW_SYNC_MS } from "../../raft/core/extensions/sync-time.ts";
 import { configurationIn, type ServerState } from "../../raft/core/state.ts";
 import { heldLeaseMs, holderMarginMs, type Term } from "../../raft/core/types.ts";
-import type { Logger } from "../../raft/ports/log.ts";
 import type { Alarm, EndedAlarm } from "../operator/node-status.ts";
 import { AlarmCondition } from "./alarm-condition.ts";
 import type { CpuWaits, HandlerCause, SyncCause } from "./cpu-waits.ts";

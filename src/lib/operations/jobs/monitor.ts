@@ -1,7 +1,7 @@
 /** Surveys the jobs in a node's store on request, for the metrics and for the operator. */
 import { GraftError } from "../../errors.ts";
+import type { WallClock } from "../../platform/clock.ts";
 import { emitWarning } from "../../platform/stderr.ts";
-import type { WallClock } from "../../raft/ports/clock.ts";
 import type { Store } from "../../store/store.ts";
 import { type ReadingClock, RepeatedReading } from "./repeated-reading.ts";
 import type { JobsReport, JobsView } from "./report.ts";

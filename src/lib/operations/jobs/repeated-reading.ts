@@ -2,7 +2,7 @@
  * Runs a reading of the store on request. It runs in the Raft thread, so it works in short slices and lets the thread
  * handle other input between them. The result of a long reading is reused for a while.
  */
-import { type Clock, nextTurn } from "../../raft/ports/clock.ts";
+import { type Clock, nextTurn } from "../../platform/clock.ts";
 import type { Reading } from "./reading.ts";
 
 /** The cost of one slice, in the unit of `Reading`. It covers about a hundred schedules. */

@@ -13,10 +13,10 @@ import { clientClosed, GraftError, isGraftError, lastReasonOf, NO_LEADER_CAUSES 
 import type { LinkFrame } from "../../nats/link.ts";
 import { subjectChecker } from "../../nats/refusals.ts";
 import { operatorRequest } from "../../nats/subjects.ts";
+import type { Clock } from "../../platform/clock.ts";
 import { within } from "../../platform/deadline.ts";
 import { SharedCall } from "../../platform/shared-call.ts";
 import { abortable, abortablePause, sharedController } from "../../platform/signals.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
 import { type Addressee, addresseeOf } from "../operator/addressing.ts";
 import type { OperatorChannel } from "../operator/channel.ts";
 import { chooseCluster } from "../operator/chosen-cluster.ts";

@@ -12,10 +12,10 @@ import { adoptNats, connectNats, type NatsOptions } from "../../nats/connection.
 import { natsRefused, natsUnreachable } from "../../nats/errors.ts";
 import type { LinkFrame, NatsLink } from "../../nats/link.ts";
 import { operatorInbox, operatorRequest } from "../../nats/subjects.ts";
+import type { Clock } from "../../platform/clock.ts";
 import { within } from "../../platform/deadline.ts";
 import { realClock } from "../../platform/real-clock.ts";
 import { queueMicrotask } from "../../platform/timers.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
 import { answerFrom, membersErrorOf } from "../../wire/members-messages.ts";
 import { type Addressee, addressed } from "./addressing.ts";
 

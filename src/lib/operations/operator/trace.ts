@@ -4,9 +4,9 @@
  */
 
 import { reasonError } from "../../errors.ts";
+import type { Clock } from "../../platform/clock.ts";
 import { configurationIn } from "../../raft/core/state.ts";
 import type { NodeId, Timing } from "../../raft/core/types.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
 import { objectIn } from "../../wire/json.ts";
 import { isNumber, isText, listOf, oneOf, shaped } from "../../wire/json-checks.ts";
 import { isName } from "../../wire/names.ts";

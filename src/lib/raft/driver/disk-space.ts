@@ -16,13 +16,14 @@
  * A node learns of a full disk from a write that fails, but a full leader sends no entries. So its heartbeats make the
  * followers test their disks, at the same rate. Otherwise it would give way to a majority without space.
  */
+
+import type { Clock, Timer } from "../../platform/clock.ts";
+import type { Logger } from "../../platform/log.ts";
 import type { Message } from "../core/message.ts";
 import { positionAt } from "../core/snapshot.ts";
 import type { ServerState } from "../core/state.ts";
 import type { Index, LogPosition } from "../core/types.ts";
 import { type ClientResponse, failureResponse } from "../ports/client-listener.ts";
-import type { Clock, Timer } from "../ports/clock.ts";
-import type { Logger } from "../ports/log.ts";
 import type { Storage } from "../ports/storage.ts";
 import type { LeadershipOffers } from "./leadership-offers.ts";
 import type { Persister } from "./persist.ts";

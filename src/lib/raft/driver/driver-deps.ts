@@ -1,15 +1,15 @@
 /** Declares everything that the driver needs from outside, and the observer that it notifies. */
 
 import type { GraftError } from "../../errors.ts";
+import type { Clock, WallClock } from "../../platform/clock.ts";
+import type { Logger } from "../../platform/log.ts";
 import type { Effect, Lease } from "../core/effect.ts";
 import type { ServerState } from "../core/state.ts";
 import type { NodeId } from "../core/types.ts";
 import type { AppliedBlock } from "../ports/applied.ts";
 import type { ClientListener } from "../ports/client-listener.ts";
-import type { Clock, WallClock } from "../ports/clock.ts";
 import type { ApplyObserver } from "../ports/divergence.ts";
 import type { LeaderChangeObserverFactory } from "../ports/leader-change.ts";
-import type { Logger } from "../ports/log.ts";
 import type { StepRecorder } from "../ports/step-recorder.ts";
 import type { Storage } from "../ports/storage.ts";
 import type { Coordinator, CoordinatorHost } from "../ports/store.ts";

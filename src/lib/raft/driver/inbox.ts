@@ -9,8 +9,9 @@
  * - A deadline counts only if it had passed when the timer fired (`firedAtMs`). A pause can also occur between the
  *   timer and the drain, and messages that arrived during that pause may still be unread.
  */
+
+import type { Clock, Timer } from "../../platform/clock.ts";
 import type { ServerState } from "../core/state.ts";
-import type { Clock, Timer } from "../ports/clock.ts";
 
 export interface Drained<Event> {
   readonly events: readonly Event[];

@@ -7,12 +7,12 @@
  * wait while an offer is open, so the pause between offers doubles up to a limit.
  */
 
+import { backoffMs } from "../../platform/backoff.ts";
 import { majorityHasSpace } from "../core/extensions/full-disks.ts";
 import { fitVoters } from "../core/extensions/succession.ts";
 import { lastPosition } from "../core/log.ts";
 import type { Leader, ServerState } from "../core/state.ts";
 import type { NodeId } from "../core/types.ts";
-import { backoffMs } from "../ports/backoff.ts";
 
 /** The bounds of the pause between two offers, in election timeouts. */
 const PAUSE_MIN = 2;

@@ -6,8 +6,9 @@
  * A thread that is descheduled between reading the two clocks also sees a gap. On a busy host that happens every few
  * seconds and would cost the leader its lease each time, so such a reading is repeated.
  */
+
+import type { Clock, WallClock } from "../../platform/clock.ts";
 import type { Lease } from "../core/effect.ts";
-import type { Clock, WallClock } from "../ports/clock.ts";
 
 const READINGS_MAX = 10;
 /** An uninterrupted reading of both clocks takes less time than this. */

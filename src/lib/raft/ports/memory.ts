@@ -1,6 +1,7 @@
 /** The ports of the memory guard: the meter of a node's memory, and the store as the guard sees it. */
+
+import type { Logger } from "../../platform/log.ts";
 import type { NodeId } from "../core/types.ts";
-import type { Logger } from "./log.ts";
 
 /** A node warns when it uses this much of its memory budget. At 100 the leader raises the alarm. */
 export const MEMORY_WARNING_PERCENT = 80;

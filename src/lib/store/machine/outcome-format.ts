@@ -12,7 +12,7 @@
  * `base` is the id of the outcome that produced the state from which this one was computed. The first outcome has the
  * base zero, and its change is the whole state in the format of `snapshot.ts`.
  */
-import { readU32, readU64, writeU64 } from "../../raft/ports/big-endian.ts";
+import { readU32, readU64, writeU64 } from "../../platform/big-endian.ts";
 import type { OutcomeId } from "./outcomes.ts";
 
 export const NO_OUTCOME: OutcomeId = { term: 0, serial: 0 };

@@ -14,6 +14,8 @@
  * leader hands over to a voter that has it.
  */
 import { createHash } from "node:crypto";
+import type { Clock } from "../../platform/clock.ts";
+import type { Logger } from "../../platform/log.ts";
 import { configurationAt } from "../../raft/core/log.ts";
 import type { FollowerStatus } from "../../raft/core/message.ts";
 import type { Progress } from "../../raft/core/progress.ts";
@@ -22,8 +24,6 @@ import { configurationIn, type Leader, type ServerState } from "../../raft/core/
 import { featureLevelOf, type NodeId } from "../../raft/core/types.ts";
 import type { StateMachineHost } from "../../raft/driver/apply/state-machine-host.ts";
 import { LeadershipOffers } from "../../raft/driver/leadership-offers.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
-import type { Logger } from "../../raft/ports/log.ts";
 import type { CommandNames, MigratingMachine } from "../../store/machine/command-names.ts";
 import { NO_STATE, prevails, type ReportedState } from "./prevailing-state.ts";
 

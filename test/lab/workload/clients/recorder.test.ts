@@ -4,7 +4,7 @@
  */
 import { expect, test } from "vitest";
 import { Recorder } from "../../../../src/lab/workload/clients/recorder.ts";
-import type { Clock } from "../../../../src/lib/raft/ports/clock.ts";
+import type { Clock } from "../../../../src/lib/platform/clock.ts";
 
 /**
  * A fake clock of a busy thread: no timer fires until `runTimers` is called. Each reading advances the time by 1 µs.

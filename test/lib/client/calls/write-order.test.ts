@@ -3,7 +3,7 @@ import { createHook } from "node:async_hooks";
 import { setImmediate } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { WriteOrder } from "../../../../src/lib/client/calls/write-order.ts";
-import type { Clock } from "../../../../src/lib/raft/ports/clock.ts";
+import type { Clock } from "../../../../src/lib/platform/clock.ts";
 
 const STOPPED_CLOCK = { nowMs: () => 0, at: () => ({ cancel: () => undefined }) } as unknown as Clock;
 

@@ -7,7 +7,7 @@
  */
 import { expect, test } from "vitest";
 import { RENEWALS_PER_TTL } from "../../../../src/lib/client/lease/lease.ts";
-import { nextTurn } from "../../../../src/lib/raft/ports/clock.ts";
+import { nextTurn } from "../../../../src/lib/platform/clock.ts";
 import { type Simulation, simulated } from "../simulated.ts";
 
 const STEPS = 8;

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { ClientLog } from "../../../../src/lib/client/monitor/client-log.ts";
 import { errorText, WARNINGS } from "../../../../src/lib/client/monitor/log-text.ts";
 import { invalidValue } from "../../../../src/lib/errors.ts";
-import type { Logger } from "../../../../src/lib/raft/ports/log.ts";
+import type { Logger } from "../../../../src/lib/platform/log.ts";
 import { SECRET, UNREADABLE, WITH_SECRET } from "../../../support/thrown-values.ts";
 import { VirtualClock } from "../../../support/virtual-clock.ts";
 import { recordWarnings } from "../../../support/warnings.ts";

@@ -1,7 +1,7 @@
 /** The state of a client, its events and its log, in virtual time. */
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import type { GraftEvents } from "../../../../src/lib/client/monitor/monitor.ts";
-import type { Logger } from "../../../../src/lib/raft/ports/log.ts";
+import type { Logger } from "../../../../src/lib/platform/log.ts";
 import { aborted, type Client, follow, hold, present, type Simulation, simulated, TTL_MS } from "../simulated.ts";
 
 function statesOf(client: Client) {

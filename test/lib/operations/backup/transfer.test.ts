@@ -17,9 +17,9 @@ import {
 import { CHUNK_BYTES_MAX, encodeRequest } from "../../../../src/lib/operations/backup/transfer-messages.ts";
 import { OperatorChannel } from "../../../../src/lib/operations/operator/channel.ts";
 import { listenToOperator } from "../../../../src/lib/operations/operator/listener.ts";
+import type { Clock } from "../../../../src/lib/platform/clock.ts";
 import { realClock } from "../../../../src/lib/platform/real-clock.ts";
 import { configurationOfVoters } from "../../../../src/lib/raft/core/types.ts";
-import type { Clock } from "../../../../src/lib/raft/ports/clock.ts";
 import type { PinnedSnapshot } from "../../../../src/lib/raft/ports/snapshots.ts";
 import { useFakeHostTime } from "../../../support/fake-timers.ts";
 import { MemoryNats } from "../../../support/memory-nats.ts";

@@ -6,6 +6,7 @@
  */
 
 import type { GraftError } from "../../../../src/lib/errors.ts";
+import type { Logger } from "../../../../src/lib/platform/log.ts";
 import type { Message } from "../../../../src/lib/raft/core/message.ts";
 import type { ServerState } from "../../../../src/lib/raft/core/state.ts";
 import type { NodeId, Term, Timing } from "../../../../src/lib/raft/core/types.ts";
@@ -13,7 +14,6 @@ import { Sessions } from "../../../../src/lib/raft/driver/apply/sessions.ts";
 import type { Driver } from "../../../../src/lib/raft/driver/driver.ts";
 import type { LeaderWork } from "../../../../src/lib/raft/driver/driver-deps.ts";
 import { latestChunks } from "../../../../src/lib/raft/driver/snapshots/snapshot-manager.ts";
-import type { Logger } from "../../../../src/lib/raft/ports/log.ts";
 import { Store } from "../../../../src/lib/store/store.ts";
 import { type InFlight, type MemoryLink, MemoryNats } from "../../../support/memory-nats.ts";
 import { VirtualClock } from "../../../support/virtual-clock.ts";

@@ -7,6 +7,8 @@
 
 import { createHash } from "node:crypto";
 import type { GraftError } from "../../../../src/lib/errors.ts";
+import type { Clock, WallClock } from "../../../../src/lib/platform/clock.ts";
+import type { Logger } from "../../../../src/lib/platform/log.ts";
 import type { Lease } from "../../../../src/lib/raft/core/effect.ts";
 import type { Body, FollowerStatus, Heartbeat, HeartbeatAck, Message } from "../../../../src/lib/raft/core/message.ts";
 import { initialState, type ServerState } from "../../../../src/lib/raft/core/state.ts";
@@ -28,8 +30,6 @@ import type {
   LeaderWork,
 } from "../../../../src/lib/raft/driver/driver-deps.ts";
 import type { ClientRequest, ClientResponse } from "../../../../src/lib/raft/ports/client-listener.ts";
-import type { Clock, WallClock } from "../../../../src/lib/raft/ports/clock.ts";
-import type { Logger } from "../../../../src/lib/raft/ports/log.ts";
 import type { OpenMemoryMeter } from "../../../../src/lib/raft/ports/memory.ts";
 import type { Storage } from "../../../../src/lib/raft/ports/storage.ts";
 import type { Transport } from "../../../../src/lib/raft/ports/transport.ts";

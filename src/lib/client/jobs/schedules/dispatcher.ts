@@ -3,8 +3,8 @@
  * start at a time, and paces the calls of their work. An idle schedule costs one timer and no messages.
  */
 
+import { nextTurn } from "../../../platform/clock.ts";
 import { abortablePause, onAbort } from "../../../platform/signals.ts";
-import { nextTurn } from "../../../raft/ports/clock.ts";
 import { WriteBatcher } from "../../kv/write-batcher.ts";
 import { mayPass } from "../../lease/release-retries.ts";
 import { limitsOf } from "../../limits.ts";

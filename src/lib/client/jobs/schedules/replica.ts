@@ -6,8 +6,9 @@
  * others check a little later, and usually find that the run has begun. A replica checks last if it is not yet proven
  * (`roster.ts`), or has recently failed at this schedule (`last-place.ts`).
  */
+
+import type { Timer } from "../../../platform/clock.ts";
 import { CallbackScope } from "../../../platform/shared-timer.ts";
-import type { Timer } from "../../../raft/ports/clock.ts";
 import { type CheckOwner, type CheckResult, type CheckTurn, ScheduleCheck } from "./check.ts";
 import { type Ending, jitterOf, patienceMsOf } from "./core.ts";
 import type { Dispatched } from "./dispatcher.ts";

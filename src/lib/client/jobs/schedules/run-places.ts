@@ -10,7 +10,7 @@
  * - A last start waits until it is overdue, and then begins although other interrupted ticks are running. Other last
  *   starts wait for such an overdue start only for their `patienceMs`.
  */
-import type { Clock, Timer } from "../../../raft/ports/clock.ts";
+import type { Clock, Timer } from "../../../platform/clock.ts";
 import type { StartKind } from "./core.ts";
 
 export interface PlaceOwner {

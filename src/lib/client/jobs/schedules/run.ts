@@ -12,9 +12,9 @@
  *   unrecorded failure would then look like a crash, and the tick would be repeated.
  */
 import { GraftError } from "../../../errors.ts";
+import type { Timer } from "../../../platform/clock.ts";
 import { workFailure } from "../../../platform/running-jobs.ts";
 import { abortable, unlessAborted } from "../../../platform/signals.ts";
-import type { Timer } from "../../../raft/ports/clock.ts";
 import { isInstanceOf } from "../../../thrown-value.ts";
 import type { ClientClaim } from "../../claims/claim.ts";
 import { performTask } from "../../claims/lazy-result.ts";

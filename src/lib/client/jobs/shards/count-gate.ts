@@ -14,9 +14,9 @@
  * replica with the count in force is left. A replica whose epoch has ended gives up its shards, and waits in turn.
  */
 
+import { type Backoff, backoffMs } from "../../../platform/backoff.ts";
+import type { Timer } from "../../../platform/clock.ts";
 import { unlessAborted } from "../../../platform/signals.ts";
-import { type Backoff, backoffMs } from "../../../raft/ports/backoff.ts";
-import type { Timer } from "../../../raft/ports/clock.ts";
 import type { KvCondition } from "../../kv/transactions.ts";
 import type { StoredEntry } from "../../values/kv-entry.ts";
 import type { JobTask } from "../job.ts";

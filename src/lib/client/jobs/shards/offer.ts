@@ -4,8 +4,8 @@
  * shard that no other replica offers, so withholding never leaves a shard without an owner.
  */
 
+import { type Backoff, backoffMs } from "../../../platform/backoff.ts";
 import { abortablePause } from "../../../platform/signals.ts";
-import { type Backoff, backoffMs } from "../../../raft/ports/backoff.ts";
 import type { JobTask } from "../job.ts";
 import { ReplicaRoster } from "../roster.ts";
 import { countOf, parseShardList, replicaIdOf } from "./state.ts";

@@ -12,8 +12,8 @@ import {
 } from "../../../operations/application/findings.ts";
 import type { HeldWatch } from "../../../operations/application/survey.ts";
 import { shortText } from "../../../operations/jobs/reading.ts";
+import type { Logger } from "../../../platform/log.ts";
 import { type ClientResponse, failureResponse, NOT_LEADER, type Respond } from "../../../raft/ports/client-listener.ts";
-import type { Logger } from "../../../raft/ports/log.ts";
 import {
   type Coordinator,
   type CoordinatorHost,

@@ -2,7 +2,7 @@
  * Writes to a node's log what an operator should know about the built-in store. Every node does
  * this, not only the leader.
  */
-import type { Logger } from "../../../raft/ports/log.ts";
+import type { Logger } from "../../../platform/log.ts";
 import type { StoreEvent } from "../../../store/events.ts";
 
 /** A client can change the limits of `default` as often as it writes. Changes within this time share one line. */

@@ -13,6 +13,8 @@
  *   the log too.
  */
 
+import type { Clock, Timer } from "../../../platform/clock.ts";
+import { BATCHED_PATH, type Flight, FlowWindow } from "../../../platform/flow-window.ts";
 import { freeIfLarge } from "../../../platform/large-buffers.ts";
 import { FairBudget } from "../../../raft/driver/requests/fair-budget.ts";
 import {
@@ -23,8 +25,6 @@ import {
   type OnRequest,
   type Respond,
 } from "../../../raft/ports/client-listener.ts";
-import type { Clock, Timer } from "../../../raft/ports/clock.ts";
-import { BATCHED_PATH, type Flight, FlowWindow } from "../../../raft/ports/flow-window.ts";
 import { copyOf } from "../../../wire/protobuf.ts";
 import type { ClientAccount } from "./client-accounts.ts";
 import type { Job } from "./fair-queue.ts";

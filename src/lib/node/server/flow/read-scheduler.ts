@@ -14,6 +14,7 @@
  * - After `SLICE_MS` of serving, the event loop gets a turn.
  */
 
+import type { Clock } from "../../../platform/clock.ts";
 import { FairBudget } from "../../../raft/driver/requests/fair-budget.ts";
 import {
   atOnce,
@@ -25,7 +26,6 @@ import {
   type OnRequest,
   type Respond,
 } from "../../../raft/ports/client-listener.ts";
-import type { Clock } from "../../../raft/ports/clock.ts";
 import { resultDigest } from "../../../wire/client-codec.ts";
 import { priorityOf } from "../../../wire/priority.ts";
 import { storeQueries } from "../../../wire/store-codec.ts";

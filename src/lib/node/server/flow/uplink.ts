@@ -11,8 +11,8 @@
  */
 
 import type { NatsLink } from "../../../nats/link.ts";
-import type { Clock } from "../../../raft/ports/clock.ts";
-import { FlowWindow } from "../../../raft/ports/flow-window.ts";
+import type { Clock } from "../../../platform/clock.ts";
+import { FlowWindow } from "../../../platform/flow-window.ts";
 
 /**
  * The options of the window. The server answers pings at once, so a low gain fills the link. More would only delay

@@ -13,8 +13,9 @@
  * leave of that budget, so it never delays an idle digest. But a log that has only short gaps does not count as idle:
  * the peers could not follow in time, and would each spend the pause on a different index.
  */
+
+import type { Clock } from "../../../platform/clock.ts";
 import type { Index } from "../../../raft/core/types.ts";
-import type { Clock } from "../../../raft/ports/clock.ts";
 import type { ComparedState } from "./compared-state.ts";
 
 /** The shortest time between two reports of digests. */

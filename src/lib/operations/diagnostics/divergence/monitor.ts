@@ -10,9 +10,11 @@
  *
  * Alarms are kept only in memory. A member cannot compare the results of entries that it received in a snapshot.
  */
+
+import type { Clock, Timer } from "../../../platform/clock.ts";
+import type { Logger } from "../../../platform/log.ts";
 import { type Configuration, type Index, type Member, type NodeId, sameMember } from "../../../raft/core/types.ts";
 import type { ClientResponse } from "../../../raft/ports/client-listener.ts";
-import type { Clock, Timer } from "../../../raft/ports/clock.ts";
 import type {
   ApplyObserver,
   Difference,
@@ -20,7 +22,6 @@ import type {
   RangeDigests,
   StateDigest,
 } from "../../../raft/ports/divergence.ts";
-import type { Logger } from "../../../raft/ports/log.ts";
 import {
   DIFFERENCES_MAX,
   decodeDigestReport,

@@ -5,9 +5,9 @@
  * snapshot is being restored.
  */
 import { createHash } from "node:crypto";
+import type { Clock } from "../../../platform/clock.ts";
 import type { Index } from "../../../raft/core/types.ts";
 import type { SnapshotStream } from "../../../raft/driver/apply/checked-state-machine.ts";
-import type { Clock } from "../../../raft/ports/clock.ts";
 import type { StateDigest, StatePart } from "../../../raft/ports/divergence.ts";
 import type { ComparedState } from "./compared-state.ts";
 import { DigestSchedule, type Occasion } from "./digest-schedule.ts";

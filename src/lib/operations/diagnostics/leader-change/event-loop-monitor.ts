@@ -7,8 +7,8 @@
  * takes a sample too. `stallsSince` checks the clock first, so it reports a stall even before the late timer has fired.
  */
 
+import type { Clock, Timer } from "../../../platform/clock.ts";
 import type { ThreadMeter, ThreadUse } from "../../../platform/thread-meter.ts";
-import type { Clock, Timer } from "../../../raft/ports/clock.ts";
 
 export interface EventLoopStall {
   readonly kind: "paused" | "blocked" | "starved" | "stood";

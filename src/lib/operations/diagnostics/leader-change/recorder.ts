@@ -8,6 +8,7 @@
  * again once there is a leader.
  */
 
+import type { Clock, Timer, WallClock } from "../../../platform/clock.ts";
 import type { ThreadMeter } from "../../../platform/thread-meter.ts";
 import { contactOf, isResponsive } from "../../../raft/core/contact.ts";
 import type { Effect, RoleStatus } from "../../../raft/core/effect.ts";
@@ -19,7 +20,6 @@ import { configurationOf, lastIndexWithTermAtMost, lastPosition, termAt } from "
 import { isVoter } from "../../../raft/core/quorum.ts";
 import { isCampaigning, type Leader, type ServerState } from "../../../raft/core/state.ts";
 import type { NodeId, Term } from "../../../raft/core/types.ts";
-import type { Clock, Timer, WallClock } from "../../../raft/ports/clock.ts";
 import type { LeaderChangeObserver, NodeConditions, TransferBy } from "../../../raft/ports/leader-change.ts";
 import type { Collection } from "../../../raft/ports/memory.ts";
 import type { EventBus } from "../event-bus.ts";

@@ -2,8 +2,9 @@
  * Wraps a client listener to count requests and measure their latency. Requests and responses pass through unchanged,
  * and the counts persist when the listener closes and reopens.
  */
+
+import type { Clock } from "../../../platform/clock.ts";
 import type { ClientListener, OnRequest, Respond } from "../../../raft/ports/client-listener.ts";
-import type { Clock } from "../../../raft/ports/clock.ts";
 import type { NodeMetrics } from "./node-metrics.ts";
 
 export interface EndpointTally {

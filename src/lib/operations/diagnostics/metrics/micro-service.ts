@@ -13,7 +13,7 @@
 import type { LinkFrame, NatsLink } from "../../../nats/link.ts";
 import { type OnceLog, onceLog, type TransportLog } from "../../../nats/log.ts";
 import { LEADERS, mayReplyTo, proposals, reads } from "../../../nats/subjects.ts";
-import type { Clock, WallClock } from "../../../raft/ports/clock.ts";
+import type { Clock, WallClock } from "../../../platform/clock.ts";
 import { DEFAULT_NAMESPACE } from "../../../raft/ports/store.ts";
 import type { EndpointTally, MeteredListener } from "./metered-listener.ts";
 

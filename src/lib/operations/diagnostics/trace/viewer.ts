@@ -1,12 +1,12 @@
 /** Builds the views of a node's state, log and store that the dashboard shows. It runs only on request. */
 import { isUtf8 } from "node:buffer";
 import { JOBS_PREFIX } from "../../../client/jobs/records.ts";
+import type { Clock } from "../../../platform/clock.ts";
 import type { Entry } from "../../../raft/core/entry.ts";
 import { type Log, lastPosition, termAt } from "../../../raft/core/log.ts";
 import { isVoter } from "../../../raft/core/quorum.ts";
 import { configurationIn, knownLeader, type ServerState } from "../../../raft/core/state.ts";
 import { decodeEnvelope } from "../../../raft/driver/apply/envelope.ts";
-import type { Clock } from "../../../raft/ports/clock.ts";
 import { isKvFormat } from "../../../raft/ports/store.ts";
 import type { EntryView, LockView, NodeView, StoreView, ValuePreview, Viewer } from "../../../raft/ports/trace.ts";
 import { type ByteString, byteStringOf, textOf } from "../../../store/keys/bytes.ts";

@@ -35,10 +35,10 @@
  * bytes into envelope 2, 3 or 5 without parsing them, so whatever a client must not do needs another envelope.
  */
 
-import { readU64, writeU64 } from "../../ports/big-endian.ts";
+import { readU64, writeU64 } from "../../../platform/big-endian.ts";
+import { allocateEntry } from "../../../platform/entry-pages.ts";
 import type { ClientRequest, Pipelining, Target } from "../../ports/client-listener.ts";
 import { isLifetimeRule } from "../../ports/lifetime-rule.ts";
-import { allocateEntry } from "./entry-pages.ts";
 
 const REGISTER = 1;
 const IN_SESSION = 2;

@@ -7,11 +7,11 @@
  * the input, which may be secret. A call is decoded only after it has turned out to be slow.
  */
 
+import type { Clock } from "../../../platform/clock.ts";
+import type { Logger } from "../../../platform/log.ts";
+import { QuietPeriods } from "../../../platform/quiet-periods.ts";
 import type { ServerState } from "../../core/state.ts";
 import type { Index } from "../../core/types.ts";
-import type { Clock } from "../../ports/clock.ts";
-import type { Logger } from "../../ports/log.ts";
-import { QuietPeriods } from "../quiet-periods.ts";
 import { commandIn, decodeEnvelope, isForStateMachine } from "./envelope.ts";
 import type { Sessions } from "./sessions.ts";
 

@@ -19,7 +19,7 @@
  * the order of their names.
  */
 import { GraftError } from "../../../errors.ts";
-import { readU64, writeU64 } from "../../ports/big-endian.ts";
+import { readU64, writeU64 } from "../../../platform/big-endian.ts";
 import { DEFAULT_NAMESPACE } from "../../ports/store.ts";
 import { Session, type SessionResult } from "./session.ts";
 

@@ -4,10 +4,10 @@
  * the log or restored a snapshot.
  */
 import { createHash } from "node:crypto";
+import type { Clock } from "../../../platform/clock.ts";
+import { inTimeSlices } from "../../../platform/time-slices.ts";
 import type { Index } from "../../core/types.ts";
-import type { Clock } from "../../ports/clock.ts";
 import type { StateMachineHost } from "./state-machine-host.ts";
-import { inTimeSlices } from "./time-slices.ts";
 
 /** The hash of a node's state at one log index. */
 export interface StateHash {

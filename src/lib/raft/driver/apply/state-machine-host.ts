@@ -14,10 +14,10 @@
  */
 
 import { GraftError, isGraftError, reasonOf } from "../../../errors.ts";
+import type { Clock } from "../../../platform/clock.ts";
 import { type Entry, entryBytes } from "../../core/entry.ts";
 import type { Index, Term } from "../../core/types.ts";
 import { type ClientResponse, failureResponse } from "../../ports/client-listener.ts";
-import type { Clock } from "../../ports/clock.ts";
 import type { ApplyObserver } from "../../ports/divergence.ts";
 import { DEFAULT_NAMESPACE, type StoreBacklog } from "../../ports/store.ts";
 import type { AppliedBlocks } from "./applied-blocks.ts";

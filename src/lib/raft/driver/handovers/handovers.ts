@@ -7,6 +7,7 @@
  */
 
 import { GraftError } from "../../../errors.ts";
+import { backoffMs } from "../../../platform/backoff.ts";
 import { answersPromptly } from "../../core/contact.ts";
 import type { Answer } from "../../core/effect.ts";
 import type { Event, MemberChange } from "../../core/event.ts";
@@ -20,7 +21,6 @@ import { configurationIn, knownLeader, type ServerState } from "../../core/state
 import { expectedWaitMs, transferLeadership } from "../../core/transfer.ts";
 import { beginTurn } from "../../core/turn.ts";
 import { type Member, type NodeId, sameMember } from "../../core/types.ts";
-import { backoffMs } from "../../ports/backoff.ts";
 import type { DepartureHost } from "../../ports/departure-host.ts";
 import type { TransferBy } from "../../ports/leader-change.ts";
 import type { DriverDeps } from "../driver-deps.ts";

@@ -12,6 +12,7 @@
  */
 
 import { GraftError, invalidOption } from "../../../errors.ts";
+import type { Clock, Timer } from "../../../platform/clock.ts";
 import type { Answer, Refusal } from "../../core/effect.ts";
 import type { MemberChange } from "../../core/event.ts";
 import { configurationAt, configurationIndex } from "../../core/log.ts";
@@ -19,7 +20,6 @@ import { idOf } from "../../core/membership.ts";
 import { allMembers } from "../../core/quorum.ts";
 import type { ServerState } from "../../core/state.ts";
 import { type Index, isJoint, sameMember } from "../../core/types.ts";
-import type { Clock, Timer } from "../../ports/clock.ts";
 
 interface Waiting {
   readonly change: MemberChange;

@@ -4,6 +4,7 @@
  */
 
 import { GraftError } from "../../../errors.ts";
+import type { Clock } from "../../../platform/clock.ts";
 import { contactOf, downAfterMs, isDown, silentMs } from "../../core/contact.ts";
 import type { MemberChange } from "../../core/event.ts";
 import { ownSyncMs } from "../../core/extensions/sync-time.ts";
@@ -11,7 +12,6 @@ import { idOf } from "../../core/membership.ts";
 import { majority } from "../../core/quorum.ts";
 import { configurationIn, type Leader, type ServerState } from "../../core/state.ts";
 import type { Index, NodeId } from "../../core/types.ts";
-import type { Clock } from "../../ports/clock.ts";
 
 /**
  * A follower answers a new leader only once the new term is on its disk. So its first answer may take this much longer,

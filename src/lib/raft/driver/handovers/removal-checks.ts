@@ -13,12 +13,12 @@
  */
 
 import type { GraftError } from "../../../errors.ts";
+import type { Clock, Timer } from "../../../platform/clock.ts";
 import type { MemberChange } from "../../core/event.ts";
 import { configurationIndex, lastPosition } from "../../core/log.ts";
 import { refusalOf } from "../../core/membership.ts";
 import type { Leader, ServerState } from "../../core/state.ts";
 import type { Index } from "../../core/types.ts";
-import type { Clock, Timer } from "../../ports/clock.ts";
 import { changeRefused, mayRetry, TRANSIENT_REFUSALS, tooEarly } from "./pending-conf-changes.ts";
 import { RemainingVoters } from "./remaining-voters.ts";
 

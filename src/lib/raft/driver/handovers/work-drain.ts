@@ -5,7 +5,7 @@
  * runs on the driver's clock, so a blocked application thread cannot extend it. Hand-overs that overlap
  * share one drain and one deadline.
  */
-import type { Clock } from "../../ports/clock.ts";
+import type { Clock } from "../../../platform/clock.ts";
 import type { DriverDeps, LeaderWork } from "../driver-deps.ts";
 
 /** The work may run in another thread, so the driver polls its shared counters at this interval. */

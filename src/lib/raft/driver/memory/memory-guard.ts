@@ -12,11 +12,13 @@
  * The log after the latest snapshot is in memory too, and refused writes add to it. So a node that is short of memory
  * takes snapshots early, and during an alarm the leader admits large commands no faster than snapshots remove them.
  */
+
+import { fitEntryPages } from "../../../platform/entry-pages.ts";
+import type { Logger } from "../../../platform/log.ts";
 import { isResponsive } from "../../core/contact.ts";
 import { enabledFeatureLevel } from "../../core/extensions/feature-level.ts";
 import type { ServerState } from "../../core/state.ts";
 import { FEATURE_LEVEL_FLOOR, type NodeId } from "../../core/types.ts";
-import type { Logger } from "../../ports/log.ts";
 import {
   type Collection,
   type Footprint,
@@ -27,7 +29,6 @@ import {
   type OpenMemoryMeter,
 } from "../../ports/memory.ts";
 import type { LeaderCommand } from "../../ports/store.ts";
-import { fitEntryPages } from "../apply/entry-pages.ts";
 import type { SnapshotManager } from "../snapshots/snapshot-manager.ts";
 import { AlarmDecision } from "./alarm-decision.ts";
 import { MemoryBudget } from "./memory-budget.ts";

@@ -19,16 +19,16 @@
  */
 
 import { type GraftError, reasonError } from "../../../errors.ts";
+import type { Clock } from "../../../platform/clock.ts";
+import { inTimeSlices } from "../../../platform/time-slices.ts";
 import type { Event } from "../../core/event.ts";
 import { configurationAt } from "../../core/log.ts";
 import type { InstallSnapshot, Message } from "../../core/message.ts";
 import { positionAt } from "../../core/snapshot.ts";
 import type { ServerState } from "../../core/state.ts";
 import type { Configuration, Index, LogPosition, NodeId, SnapshotMeta } from "../../core/types.ts";
-import type { Clock } from "../../ports/clock.ts";
 import type { PinnedSnapshot, SnapshotSink, SnapshotStore } from "../../ports/snapshots.ts";
 import type { Applied, StateMachineHost } from "../apply/state-machine-host.ts";
-import { inTimeSlices } from "../apply/time-slices.ts";
 import { isDamage, isDiskFull, isRecoverable } from "./snapshot-errors.ts";
 import { isWritingBehind, retryTimeMs, SnapshotPace } from "./snapshot-pace.ts";
 import { SnapshotReceiver } from "./snapshot-receiver.ts";

@@ -1,8 +1,8 @@
 /** Tests how the monitor measures and classifies stalls of the event loop, with a fake clock and a fake CPU meter. */
 import { describe, expect, test } from "vitest";
 import { EventLoopMonitor } from "../../../../../src/lib/operations/diagnostics/leader-change/event-loop-monitor.ts";
+import type { Clock } from "../../../../../src/lib/platform/clock.ts";
 import type { ThreadUse } from "../../../../../src/lib/platform/thread-meter.ts";
-import type { Clock } from "../../../../../src/lib/raft/ports/clock.ts";
 
 class Bench implements Clock {
   #nowMs = 0;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { Rng } from "../../../../src/lab/rng.ts";
-import { Fifo } from "../../../../src/lib/platform/fifo.ts";
-import { BATCHED_PATH, type Flight, FlowWindow } from "../../../../src/lib/raft/ports/flow-window.ts";
+import { Rng } from "../../../src/lab/rng.ts";
+import { Fifo } from "../../../src/lib/platform/fifo.ts";
+import { BATCHED_PATH, type Flight, FlowWindow } from "../../../src/lib/platform/flow-window.ts";
 
 const OPTIONS = { ...BATCHED_PATH, latencyMs: () => 1, targetMs: 20, gain: 2, bytesMin: 8000, bytesMax: 8_000_000 };
 

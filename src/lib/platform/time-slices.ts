@@ -3,7 +3,7 @@
  * hashed, so a large snapshot could otherwise occupy a single turn of the event loop for longer than an election
  * timeout.
  */
-import { type Clock, nextTurn } from "../../ports/clock.ts";
+import { type Clock, nextTurn } from "./clock.ts";
 
 const SLICE_BYTES = 64 * 1024;
 /** A slice goes on for up to this long while its reader is behind. */

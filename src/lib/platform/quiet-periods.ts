@@ -1,5 +1,5 @@
 /** Limits a warning that may recur with every call to one a minute for each key. The keys must be bounded. */
-import type { Clock } from "../ports/clock.ts";
+import type { Clock } from "./clock.ts";
 
 const QUIET_MS = 60_000;
 

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from "vitest";
-import { allocateEntry, fitEntryPages } from "../../../../src/lib/raft/driver/apply/entry-pages.ts";
+import { allocateEntry, fitEntryPages } from "../../../src/lib/platform/entry-pages.ts";
 
 const KIB = 1024;
 
