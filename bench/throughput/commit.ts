@@ -6,7 +6,7 @@
  * each response and notes its time. Warm-up requests are not counted. With `--peers`, other systems are measured in
  * turns (`systems/peers/contest.ts`).
  */
-import type { Consistency } from "../../src/lib/raft/ports/client-listener.ts";
+import type { Consistency } from "../../src/lib/service/ports/client-listener.ts";
 import type { Bench, BenchRun } from "../harness/bench.ts";
 import { linesOf } from "../harness/picture.ts";
 import {

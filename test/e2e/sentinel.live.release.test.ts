@@ -18,7 +18,7 @@ import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
 import { connectKv } from "../../src/lib/client/session/connect.ts";
 import { fromAll } from "../../src/lib/nats/subjects.ts";
 import { encodeElection } from "../../src/lib/node/compat/election-codec.ts";
-import { BLOCK_ENTRIES } from "../../src/lib/raft/ports/applied.ts";
+import { BLOCK_ENTRIES } from "../../src/lib/service/ports/applied.ts";
 import { createCodec } from "../../src/lib/wire/codec.ts";
 import { runSentinelCommand } from "../cli/commands.ts";
 import { heartbeat } from "../lab/checkers/sentinel/frames.ts";

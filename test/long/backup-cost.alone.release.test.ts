@@ -17,7 +17,7 @@ import { Download } from "../../src/lib/operations/backup/download.ts";
 import { openOperatorChannel } from "../../src/lib/operations/operator/channel.ts";
 import { requestStatus } from "../../src/lib/operations/operator/status.ts";
 import { configurationOfVoters } from "../../src/lib/raft/core/types.ts";
-import { encodeSessions } from "../../src/lib/raft/driver/apply/snapshot-sections.ts";
+import { encodeSessions } from "../../src/lib/service/apply/snapshot-sections.ts";
 import { openStorage } from "../../src/lib/storage/open-storage.ts";
 import { realFileSystem } from "../../src/lib/storage/real-file-system.ts";
 import { KvMachine } from "../../src/lib/store/keys/state-machine.ts";

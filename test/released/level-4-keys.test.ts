@@ -4,7 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { Sessions } from "../../src/lib/raft/driver/apply/sessions.ts";
+import { Sessions } from "../../src/lib/service/apply/sessions.ts";
 import { Store } from "../../src/lib/store/store.ts";
 import { storeQueries, storeResults } from "../../src/lib/wire/store-codec.ts";
 import { fromHex, toHex } from "../lib/wire/bytes.ts";

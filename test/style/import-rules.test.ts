@@ -283,7 +283,7 @@ describe("the import checks", () => {
     ["src/lib/raft/ports/x.ts", 'export * from "../driver/inbox.ts";', "ports import only"],
     ["src/lib/raft/driver/x.ts", 'import {\n  x,\n} from "../../wire/codec.ts";', "only the folders below"],
     ["src/lib/raft/driver/x.ts", 'import "../../typed-machine/command-gate.ts";', "a folder of the library"],
-    ["src/lib/raft/driver/apply/x.ts", 'import "../requests/admission.ts";', "a folder of the driver"],
+    ["src/lib/service/apply/x.ts", 'import "../requests/admission.ts";', "a folder of the driver"],
     ["src/lib/client/connect.ts", 'import "../typed-machine/driver-port.ts";', "a client loads nothing"],
     ["src/lib/store/x.ts", 'import "../client/graft.ts";', "only the folders below"],
     ["src/lib/client/watch/x.ts", 'import "../claims/claim.ts";', "a folder of the client"],

@@ -7,7 +7,7 @@ import { Requester } from "../../../src/lib/client/session/requester.ts";
 import { connectNats } from "../../../src/lib/nats/connection.ts";
 import type { NatsLink } from "../../../src/lib/nats/link.ts";
 import { proposals, reads } from "../../../src/lib/nats/subjects.ts";
-import type { Consistency } from "../../../src/lib/raft/ports/client-listener.ts";
+import type { Consistency } from "../../../src/lib/service/ports/client-listener.ts";
 import { encodeCommand, encodeQuery } from "../../../src/lib/store/keys/format.ts";
 import { createClientCodec } from "../../../src/lib/wire/listener-codec.ts";
 import { CLUSTER } from "../../clusters/program.ts";

@@ -1,6 +1,6 @@
 /** The flags by which a client finds a running cluster, and the settings that they are parsed to. */
 import type { NatsSecurity } from "../../lib/node/options.ts";
-import { DEFAULT_NAMESPACE } from "../../lib/raft/ports/store.ts";
+import { DEFAULT_NAMESPACE } from "../../lib/service/ports/store.ts";
 import { type GivenValues, optionalFlag, parseName, required, serversOf } from "./arguments.ts";
 import { parseDuration } from "./duration.ts";
 import type { EnvVars } from "./env-vars.ts";

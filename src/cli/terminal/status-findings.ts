@@ -14,7 +14,7 @@ import type {
 } from "../../lib/operations/application/findings.ts";
 import { type ClusterStatus, isNonMember } from "../../lib/operations/operator/cluster-status.ts";
 import type { EndedAlarm, NodeStatus } from "../../lib/operations/operator/node-status.ts";
-import { DEFAULT_NAMESPACE } from "../../lib/raft/ports/store.ts";
+import { DEFAULT_NAMESPACE } from "../../lib/service/ports/store.ts";
 import type { EntryAge } from "../../lib/store/entry-age.ts";
 
 type Translate = ReturnType<typeof findingsTranslator>;

@@ -8,7 +8,7 @@ import type { Language } from "../../i18n/language.ts";
 import { alarmText, handlerText, statusTranslator } from "../../i18n/status-messages.ts";
 import type { ClusterStatus } from "../../lib/operations/operator/cluster-status.ts";
 import type { Alarm, NodeStatus } from "../../lib/operations/operator/node-status.ts";
-import { MEMORY_WARNING_PERCENT, type MemoryUsage } from "../../lib/raft/ports/memory.ts";
+import { MEMORY_WARNING_PERCENT, type MemoryUsage } from "../../lib/service/ports/memory.ts";
 import { expectedClusterTexts } from "./status-clusters.ts";
 import { answersOfMembers, applicationWarnings, type Warning } from "./status-findings.ts";
 

@@ -14,7 +14,7 @@ import type { NatsAccess } from "../../lib/nats/security.ts";
 import { within } from "../../lib/platform/deadline.ts";
 import { realClock } from "../../lib/platform/real-clock.ts";
 import { abortablePause, linkSignals, onAbort, sharedController } from "../../lib/platform/signals.ts";
-import { DEFAULT_NAMESPACE } from "../../lib/raft/ports/store.ts";
+import { DEFAULT_NAMESPACE } from "../../lib/service/ports/store.ts";
 import type { Rng } from "../rng.ts";
 import { LiveClientProcess } from "../scenario/live/client-process.ts";
 import { LOCKS } from "../workload/claim-activities.ts";

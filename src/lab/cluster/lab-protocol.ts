@@ -7,7 +7,7 @@ import type { NodeEvent, NodeWorkerData } from "../../lib/node/worker/protocol.t
 import type { NodeTrace, TraceRequest } from "../../lib/operations/diagnostics/trace/node-tracer.ts";
 import type { NodeInspection } from "../../lib/operations/diagnostics/trace/tracing.ts";
 import type { Index } from "../../lib/raft/core/types.ts";
-import type { StateDigest } from "../../lib/raft/ports/divergence.ts";
+import type { StateDigest } from "../../lib/service/ports/divergence.ts";
 import type { NodeFaults } from "../faults/node-faults.ts";
 
 export interface LabWorkerData extends NodeWorkerData {

@@ -7,7 +7,7 @@ import { type Outcome, uncertain } from "../../lib/client/session/attempts.ts";
 import { KvClient } from "../../lib/client/session/kv-client.ts";
 import { GraftError, isGraftError } from "../../lib/errors.ts";
 import type { NodeId } from "../../lib/raft/core/types.ts";
-import type { ClientRequest, ClientResponse } from "../../lib/raft/ports/client-listener.ts";
+import type { ClientRequest, ClientResponse } from "../../lib/service/ports/client-listener.ts";
 
 export interface StoreNode {
   readonly id: NodeId;

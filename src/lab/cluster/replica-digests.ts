@@ -9,7 +9,7 @@ import type { ComparedReplica } from "../../lib/operations/diagnostics/divergenc
 import type { Clock } from "../../lib/platform/clock.ts";
 import { inTimeSlices } from "../../lib/platform/time-slices.ts";
 import type { NodeId } from "../../lib/raft/core/types.ts";
-import type { StateDigest, StatePart } from "../../lib/raft/ports/divergence.ts";
+import type { StateDigest, StatePart } from "../../lib/service/ports/divergence.ts";
 
 /** A cautious estimate of how fast a state is written out and hashed while all nodes do the same. */
 const BYTES_PER_MS = 10_000;

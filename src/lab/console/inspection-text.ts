@@ -4,9 +4,9 @@ import { formatSpan } from "../../i18n/format.ts";
 import type { Translate } from "../../i18n/messages.ts";
 import { printable, tableLines } from "../../i18n/text-width.ts";
 import type { NodeInspection } from "../../lib/operations/diagnostics/trace/tracing.ts";
+import type { NodeView } from "../../lib/operations/diagnostics/trace/views.ts";
 import type { Member } from "../../lib/raft/core/types.ts";
 import type { NodeReport } from "../../lib/raft/driver/report.ts";
-import type { NodeView } from "../../lib/raft/ports/trace.ts";
 
 /** A value that is null does not apply to the node at this moment, and its row is left out. */
 type Row = readonly [label: string, value: string | null];

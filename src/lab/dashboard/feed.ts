@@ -7,7 +7,7 @@ import { translatorFor } from "../../i18n/messages.ts";
 import { whyCause } from "../../i18n/why-sentence.ts";
 import type { Why } from "../../lib/operations/diagnostics/leader-change/explain.ts";
 import type { Measurements } from "../../lib/operations/diagnostics/trace/sampling.ts";
-import type { EntryView, TraceRecord } from "../../lib/raft/ports/trace.ts";
+import type { EntryView, TraceRecord } from "../../lib/operations/diagnostics/trace/views.ts";
 import { FirstCommits } from "./first-commits.ts";
 import { GapFinder, touchesGap } from "./gaps.ts";
 import { DashboardHistory } from "./history.ts";

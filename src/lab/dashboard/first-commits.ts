@@ -2,7 +2,7 @@
  * Finds when each new leader commits its first entry. No write can commit before that, and with slow disks it happens
  * long after the election.
  */
-import type { TraceRecord } from "../../lib/raft/ports/trace.ts";
+import type { TraceRecord } from "../../lib/operations/diagnostics/trace/views.ts";
 import { OBSERVED_FOR_MS } from "./gaps.ts";
 import { type FirstCommit, KEPT, setBounded } from "./protocol.ts";
 

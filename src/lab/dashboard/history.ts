@@ -4,7 +4,7 @@
  *
  * Invariant: after `prune`, the number of records is bounded, however long the cluster has run.
  */
-import type { NodeView, TraceRecord } from "../../lib/raft/ports/trace.ts";
+import type { NodeView, TraceRecord } from "../../lib/operations/diagnostics/trace/views.ts";
 import type { Leadership } from "./protocol.ts";
 
 export type TimeRange = readonly [fromMs: number, untilMs: number];

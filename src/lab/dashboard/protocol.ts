@@ -5,8 +5,8 @@
  */
 import type { Language } from "../../i18n/language.ts";
 import type { Why } from "../../lib/operations/diagnostics/leader-change/explain.ts";
+import type { EntryView, StoreView, TraceRecord } from "../../lib/operations/diagnostics/trace/views.ts";
 import type { JobsView } from "../../lib/operations/jobs/report.ts";
-import type { EntryView, StoreView, TraceRecord } from "../../lib/raft/ports/trace.ts";
 
 /** Something that the connection to a running cluster does not let the page see. */
 export type BlindSpot = "permission" | "unanswered" | "events" | "disconnected";

@@ -4,8 +4,9 @@
  * Each node has a clock of its own. As in NTP, its offset is taken from the request with the shortest round trip, so
  * events on two nodes may swap places if they are closer together than half of that round trip.
  */
+
+import type { TraceRecord } from "../../lib/operations/diagnostics/trace/views.ts";
 import type { TraceReply } from "../../lib/operations/operator/trace.ts";
-import type { TraceRecord } from "../../lib/raft/ports/trace.ts";
 import type { Feed } from "./feed.ts";
 
 interface RemoteNode {

@@ -12,7 +12,7 @@ import {
   type Measurements,
   noMeasurements,
 } from "../../lib/operations/diagnostics/trace/sampling.ts";
-import type { NodeView } from "../../lib/raft/ports/trace.ts";
+import type { NodeView } from "../../lib/operations/diagnostics/trace/views.ts";
 import type { NodeAt } from "./history.ts";
 import type { MeanAndMax, Sample } from "./protocol.ts";
 

@@ -3,8 +3,8 @@
  * The reader's next click resumes the story, and ending it early runs its `finally` block.
  */
 import { hasCode } from "../../lib/client/calls/store-access.ts";
+import type { TraceRecord } from "../../lib/operations/diagnostics/trace/views.ts";
 import { TRAILING_ENTRIES } from "../../lib/raft/core/state.ts";
-import type { TraceRecord } from "../../lib/raft/ports/trace.ts";
 import { storeCommands } from "../../lib/wire/store-codec.ts";
 import { formatOutage } from "./outage.ts";
 import { PausableClient } from "./pausable-client.ts";

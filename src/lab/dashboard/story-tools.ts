@@ -1,7 +1,7 @@
 /** What a story does to the cluster, and how it waits for the result. */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Graft } from "../../lib/client/graft.ts";
-import type { NodeView } from "../../lib/raft/ports/trace.ts";
+import type { NodeView } from "../../lib/operations/diagnostics/trace/views.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { ClusterEvent } from "../cluster/events.ts";
 import type { ActiveFault } from "../faults/active-fault.ts";

@@ -3,7 +3,7 @@
  * scenario. A call that was not certainly refused may have been executed, and is reported as unknown.
  */
 
-import type { ClientRequest, ClientResponse } from "../../lib/raft/ports/client-listener.ts";
+import type { ClientRequest, ClientResponse } from "../../lib/service/ports/client-listener.ts";
 import { byteStringOf } from "../../lib/store/keys/bytes.ts";
 import { decodeResult, encodeCommand, encodeQuery } from "../../lib/store/keys/format.ts";
 import type { Call, KvOutcome } from "../checkers/history.ts";

@@ -6,7 +6,7 @@
 
 import type { KvClient } from "../../lib/client/session/kv-client.ts";
 import { type ErrorCode, isGraftError } from "../../lib/errors.ts";
-import type { ClientResponse } from "../../lib/raft/ports/client-listener.ts";
+import type { ClientResponse } from "../../lib/service/ports/client-listener.ts";
 import { decodeResult } from "../../lib/store/keys/format.ts";
 import type { Call, KvOutcome } from "../checkers/history.ts";
 

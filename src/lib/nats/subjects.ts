@@ -21,7 +21,7 @@
  * The sender is part of the subject, so that server permissions can stop one node from impersonating another. Only
  * names that pass `isName` become part of a subject.
  */
-import { DEFAULT_NAMESPACE } from "../raft/ports/store.ts";
+import { DEFAULT_NAMESPACE } from "../service/ports/store.ts";
 import { checkedName, isName } from "../wire/names.ts";
 
 /** The sender and the receiver that a subject names. */

@@ -9,7 +9,7 @@ import { MessageChannel } from "node:worker_threads";
 import { invalidOption, isRecord } from "../errors.ts";
 import { checkOptionNames } from "../platform/unknown-options.ts";
 import type { MemberChange } from "../raft/core/event.ts";
-import type { ClientRequest } from "../raft/ports/client-listener.ts";
+import type { ClientRequest } from "../service/ports/client-listener.ts";
 import { isName } from "../wire/names.ts";
 
 /** Accepts the signals of polyfills and of other realms too. */

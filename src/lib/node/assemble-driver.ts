@@ -22,13 +22,13 @@ import { configurationIn, initialState, type ServerState } from "../raft/core/st
 import { type Configuration, type Member, sameMember } from "../raft/core/types.ts";
 import { Driver } from "../raft/driver/driver.ts";
 import type { DriverDeps } from "../raft/driver/driver-deps.ts";
-import { ENVELOPE_BYTES_MAX } from "../raft/driver/requests/admission.ts";
 import { SNAPSHOT_CHUNK_BYTES } from "../raft/driver/snapshots/snapshot-manager.ts";
-import type { AppliedBlock } from "../raft/ports/applied.ts";
-import type { ClientListener } from "../raft/ports/client-listener.ts";
 import type { MembersHost } from "../raft/ports/members.ts";
 import type { Formation } from "../raft/ports/storage.ts";
 import { ALL_HINTS } from "../raft/ports/transport.ts";
+import { ENVELOPE_BYTES_MAX } from "../service/admission.ts";
+import type { AppliedBlock } from "../service/ports/applied.ts";
+import type { ClientListener } from "../service/ports/client-listener.ts";
 import { isRejection } from "../store/machine/format.ts";
 import { DriverPort } from "../typed-machine/driver-port.ts";
 import { MachineStart } from "../typed-machine/migration/machine-start.ts";

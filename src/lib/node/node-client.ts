@@ -15,8 +15,8 @@ import type { NatsAccess } from "../nats/security.ts";
 import type { Logger } from "../platform/log.ts";
 import { realClock } from "../platform/real-clock.ts";
 import type { NodeId } from "../raft/core/types.ts";
-import type { Consistency } from "../raft/ports/client-listener.ts";
-import { DEFAULT_NAMESPACE } from "../raft/ports/store.ts";
+import type { Consistency } from "../service/ports/client-listener.ts";
+import { DEFAULT_NAMESPACE } from "../service/ports/store.ts";
 import { checkedBytes, proposalOf } from "../wire/client-codec.ts";
 import type { NatsConnection } from "./environment.ts";
 

@@ -6,10 +6,10 @@
 import { securityFor } from "../nats/credentials.ts";
 import type { NatsLink } from "../nats/link.ts";
 import type { TransportLog } from "../nats/log.ts";
-import { Sessions } from "../raft/driver/apply/sessions.ts";
 import { duplicateId } from "../raft/driver/driver-errors.ts";
 import { latestChunks } from "../raft/driver/snapshots/snapshot-manager.ts";
 import type { Storage } from "../raft/ports/storage.ts";
+import { Sessions } from "../service/apply/sessions.ts";
 import { openStorage } from "../storage/open-storage.ts";
 import type { LogState } from "../storage/record.ts";
 import { restoredFrom } from "../storage/restore-marker.ts";

@@ -11,7 +11,7 @@ import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { GraftError, invalidOption, isRecord, reasonOf } from "../errors.ts";
 import { PRIVATE_FILE } from "../platform/permissions.ts";
-import type { StateMachine, StateMachineFactory } from "../raft/ports/state-machine.ts";
+import type { StateMachine, StateMachineFactory } from "../service/ports/state-machine.ts";
 import { isMachineDefinition, type MachineDefinition } from "../store/machine/definition.ts";
 import {
   hasRunWithoutMachine,

@@ -2,7 +2,7 @@
  * Passes each call of the application's state machine through a wrapper. A node uses this to log the bugs of
  * handlers. The lab also shows a handler its node's faulty clock, and puts the stack of its error into a test's output.
  */
-import type { StateMachine } from "../raft/ports/state-machine.ts";
+import type { StateMachine } from "../service/ports/state-machine.ts";
 import type { InputSchema, MachineDefinition } from "../store/machine/definition.ts";
 import type { CallKind } from "../store/machine/format.ts";
 

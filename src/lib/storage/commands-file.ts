@@ -10,7 +10,7 @@
  */
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
-import type { CommandsFile, CommandsRecord } from "../raft/ports/typed-machine.ts";
+import type { CommandsFile, CommandsRecord } from "../service/ports/typed-machine.ts";
 import { objectIn } from "../wire/json.ts";
 import { isText, shaped } from "../wire/json-checks.ts";
 import { COMMANDS_BYTES_MAX } from "../wire/shapes.ts";

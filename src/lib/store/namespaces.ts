@@ -5,7 +5,7 @@
  * Invariant: a namespace is removed only after all its leases have ended. So if a namespace of the same name is created
  * later, it cannot grant a lock that a client of the old one still believes it holds.
  */
-import { DEFAULT_NAMESPACE } from "../raft/ports/store.ts";
+import { DEFAULT_NAMESPACE } from "../service/ports/store.ts";
 import type { Decoded, NamespaceCommand } from "../wire/store-codec.ts";
 import type { Backlog, Steps } from "./backlog.ts";
 import type { EmitStoreEvent } from "./events.ts";

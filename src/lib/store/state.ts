@@ -4,7 +4,7 @@
  */
 
 import type { NodeId } from "../raft/core/types.ts";
-import { keepsLease, keepsTtl, type LifetimeRule } from "../raft/ports/lifetime-rule.ts";
+import { keepsLease, keepsTtl, type LifetimeRule } from "../service/ports/lifetime-rule.ts";
 import { ChangeKind, type Decoded, type LeaderStoreCommand } from "../wire/store-codec.ts";
 import { Backlog, type Steps } from "./backlog.ts";
 import { Expiries, type Expiry } from "./expiries.ts";

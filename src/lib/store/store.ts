@@ -7,16 +7,16 @@
  */
 
 import type { NodeId } from "../raft/core/types.ts";
-import { LifetimeRule } from "../raft/ports/lifetime-rule.ts";
-import type { Footprint, GuardedStore } from "../raft/ports/memory.ts";
-import type { StateMachine } from "../raft/ports/state-machine.ts";
+import { LifetimeRule } from "../service/ports/lifetime-rule.ts";
+import type { Footprint, GuardedStore } from "../service/ports/memory.ts";
+import type { StateMachine } from "../service/ports/state-machine.ts";
 import {
   DEFAULT_NAMESPACE,
   isKvFormat,
   type ReplicatedStore,
   type SessionLimits,
   type StoreBacklog,
-} from "../raft/ports/store.ts";
+} from "../service/ports/store.ts";
 import {
   ChangeKind,
   type CountKeys,

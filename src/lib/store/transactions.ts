@@ -3,7 +3,7 @@
  * fence are transactions too.
  */
 
-import type { LifetimeRule } from "../raft/ports/lifetime-rule.ts";
+import type { LifetimeRule } from "../service/ports/lifetime-rule.ts";
 import {
   type Condition,
   ConditionKind,

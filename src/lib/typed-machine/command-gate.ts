@@ -17,7 +17,7 @@ import { contactOf, downAfterMs, isResponsive } from "../raft/core/contact.ts";
 import { quorumContactMs } from "../raft/core/leader.ts";
 import type { Progress } from "../raft/core/progress.ts";
 import { type Leader, quorumProgress, type ServerState } from "../raft/core/state.ts";
-import { type ClientResponse, failureResponse } from "../raft/ports/client-listener.ts";
+import { type ClientResponse, failureResponse } from "../service/ports/client-listener.ts";
 import type { CommandNames } from "../store/machine/command-names.ts";
 import type { MemberCommands } from "./member-commands.ts";
 import type { StateComparison } from "./migration/state-comparison.ts";

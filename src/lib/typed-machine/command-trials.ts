@@ -28,12 +28,12 @@ import {
   encodePartEnvelope,
   isForStateMachine,
   type ProposeRequest,
-} from "../raft/driver/apply/envelope.ts";
-import { NOT_NEXT, SESSION_EXPIRED, type Sessions } from "../raft/driver/apply/sessions.ts";
-import type { SlowCalls } from "../raft/driver/apply/slow-calls.ts";
-import type { StateMachineHost } from "../raft/driver/apply/state-machine-host.ts";
-import type { PendingProposals } from "../raft/driver/requests/pending-proposals.ts";
-import { type ClientResponse, failureResponse, type Respond } from "../raft/ports/client-listener.ts";
+} from "../service/apply/envelope.ts";
+import { NOT_NEXT, SESSION_EXPIRED, type Sessions } from "../service/apply/sessions.ts";
+import type { SlowCalls } from "../service/apply/slow-calls.ts";
+import type { StateMachineHost } from "../service/apply/state-machine-host.ts";
+import { type ClientResponse, failureResponse, type Respond } from "../service/ports/client-listener.ts";
+import type { PendingProposals } from "../service/requests/pending-proposals.ts";
 import type { CommandNames } from "../store/machine/command-names.ts";
 import type { OutcomeEntries, OutcomeParts } from "../store/machine/outcomes.ts";
 import type { CommandGate } from "./command-gate.ts";

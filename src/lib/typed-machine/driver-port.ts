@@ -14,8 +14,8 @@ import type { FollowerStatus, Heartbeat, Message } from "../raft/core/message.ts
 import type { Leader } from "../raft/core/state.ts";
 import type { Index } from "../raft/core/types.ts";
 import type { TypedMachineHost } from "../raft/driver/driver-deps.ts";
-import type { ClientResponse, Respond } from "../raft/ports/client-listener.ts";
-import type { TypedMachinePort } from "../raft/ports/typed-machine.ts";
+import type { ClientResponse, Respond } from "../service/ports/client-listener.ts";
+import type { TypedMachinePort } from "../service/ports/typed-machine.ts";
 import type { CommandNames } from "../store/machine/command-names.ts";
 import { CommandGate } from "./command-gate.ts";
 import { CommandTrials } from "./command-trials.ts";

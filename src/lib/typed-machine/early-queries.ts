@@ -5,9 +5,9 @@
 
 import type { Clock } from "../platform/clock.ts";
 import type { ServerState } from "../raft/core/state.ts";
-import { type PendingProposals, refused } from "../raft/driver/requests/pending-proposals.ts";
-import type { ClientResponse, Respond } from "../raft/ports/client-listener.ts";
-import { hasReplicatedState } from "../raft/ports/typed-machine.ts";
+import type { ClientResponse, Respond } from "../service/ports/client-listener.ts";
+import { hasReplicatedState } from "../service/ports/typed-machine.ts";
+import { type PendingProposals, refused } from "../service/requests/pending-proposals.ts";
 import type { CommandNames } from "../store/machine/command-names.ts";
 import type { CommandGate } from "./command-gate.ts";
 

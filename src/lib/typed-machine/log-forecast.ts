@@ -6,9 +6,9 @@
  * reaches a limit through them skips a command, and the forecast turns out wrong when that command is applied.
  */
 import type { Index } from "../raft/core/types.ts";
-import { type CommandEnvelope, commandIn, type ProposeRequest } from "../raft/driver/apply/envelope.ts";
-import { Session } from "../raft/driver/apply/session.ts";
-import type { Sessions } from "../raft/driver/apply/sessions.ts";
+import { type CommandEnvelope, commandIn, type ProposeRequest } from "../service/apply/envelope.ts";
+import { Session } from "../service/apply/session.ts";
+import type { Sessions } from "../service/apply/sessions.ts";
 import type { OutcomeRun } from "../store/machine/outcomes.ts";
 
 /** What commands add to the state is in memory twice while a forecast lasts, so it ends after this much. */

@@ -15,7 +15,7 @@ import type { FollowerStatus, Heartbeat, Message } from "../raft/core/message.ts
 import type { Progress } from "../raft/core/progress.ts";
 import type { Leader, ServerState } from "../raft/core/state.ts";
 import type { NodeId } from "../raft/core/types.ts";
-import type { CommandsFile, CommandsRecord } from "../raft/ports/typed-machine.ts";
+import type { CommandsFile, CommandsRecord } from "../service/ports/typed-machine.ts";
 import { commonAnnouncement, hashesIn } from "../store/machine/announcement.ts";
 import type { CommandNames } from "../store/machine/command-names.ts";
 import { COMMANDS_BYTES_MAX } from "../wire/shapes.ts";

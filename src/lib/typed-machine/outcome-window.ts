@@ -10,8 +10,8 @@ import type { Clock } from "../platform/clock.ts";
 import { BATCHED_PATH, FlowWindow } from "../platform/flow-window.ts";
 import type { Proposal } from "../raft/core/event.ts";
 import type { ServerState } from "../raft/core/state.ts";
-import { commitLatencyMs } from "../raft/driver/requests/commit-latency.ts";
-import type { PendingProposals } from "../raft/driver/requests/pending-proposals.ts";
+import { commitLatencyMs } from "../service/requests/commit-latency.ts";
+import type { PendingProposals } from "../service/requests/pending-proposals.ts";
 
 /** This window covers a longer time than that for commands, so it holds back only what that one fails to see. */
 const WINDOW = { ...BATCHED_PATH, gain: 4, targetMs: 50, bytesMin: 256 * 1024, bytesMax: 8 * 1024 * 1024 };

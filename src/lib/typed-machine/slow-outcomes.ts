@@ -7,7 +7,7 @@
  * lose leadership, for ever. So such a command is rejected once its outcome is stale, but never for its duration alone.
  */
 import type { Timing } from "../raft/core/types.ts";
-import type { SessionPlace } from "../raft/driver/apply/envelope.ts";
+import type { SessionPlace } from "../service/apply/envelope.ts";
 import type { CommandOutcome, OutcomeRun } from "../store/machine/outcomes.ts";
 
 /** The oldest outcome is forgotten when the count or the total size exceeds these, and its command may run again. */

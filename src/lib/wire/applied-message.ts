@@ -9,7 +9,7 @@
  * JSON, and validates each field. The message is sent once in hundreds of entries and is read by tools, so it need not
  * be compact.
  */
-import type { AppliedMessage } from "../raft/ports/applied.ts";
+import type { AppliedMessage } from "../service/ports/applied.ts";
 import type { DecodeProblem } from "./codec-types.ts";
 import { checkedCount, isCount } from "./counts.ts";
 import { envelopeOf } from "./frame.ts";

@@ -7,8 +7,8 @@
  * Invariant: a canonical query is in the compact format, is empty, or is one body that begins with its tag. So its
  * priority, its permission and its feature level, which follow from that tag, are those of the body that is executed.
  */
-import type { ClientRequest } from "../raft/ports/client-listener.ts";
-import { isKvFormat } from "../raft/ports/store.ts";
+import type { ClientRequest } from "../service/ports/client-listener.ts";
+import { isKvFormat } from "../service/ports/store.ts";
 import { boundsProblem } from "./bounds.ts";
 import { STORE_REQUEST } from "./shapes.ts";
 import { type StoreQuery, storeQueries } from "./store-codec.ts";

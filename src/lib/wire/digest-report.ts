@@ -9,7 +9,7 @@
 
 import { isRecord } from "../errors.ts";
 import type { Member } from "../raft/core/types.ts";
-import type { Difference, DigestReport, RangeDigests, StateDigest } from "../raft/ports/divergence.ts";
+import type { Difference, DigestReport, RangeDigests, StateDigest } from "../service/ports/divergence.ts";
 import { isCount } from "./counts.ts";
 import { envelopeOf } from "./frame.ts";
 import { objectIn } from "./json.ts";

@@ -13,8 +13,8 @@ import {
   HOLD_MS_MAX,
   type Target,
   WINDOW_MAX,
-} from "../raft/ports/client-listener.ts";
-import { isLifetimeRule } from "../raft/ports/lifetime-rule.ts";
+} from "../service/ports/client-listener.ts";
+import { isLifetimeRule } from "../service/ports/lifetime-rule.ts";
 import { boundsProblem } from "./bounds.ts";
 import type { BatchAnswer } from "./client-batches.ts";
 import {

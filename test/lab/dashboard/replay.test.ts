@@ -16,8 +16,8 @@ import { exactSeconds, seconds } from "../../../src/lab/dashboard/page/text.ts";
 import { KEPT, type PageMessage, STORY_STEPS } from "../../../src/lab/dashboard/protocol.ts";
 import { RemoteNodes } from "../../../src/lab/dashboard/remote-nodes.ts";
 import { noMeasurements } from "../../../src/lib/operations/diagnostics/trace/sampling.ts";
+import type { NodeView, TraceRecord } from "../../../src/lib/operations/diagnostics/trace/views.ts";
 import type { TraceReply } from "../../../src/lib/operations/operator/trace.ts";
-import type { NodeView, TraceRecord } from "../../../src/lib/raft/ports/trace.ts";
 
 const view = (given: Partial<NodeView> = {}): NodeView => ({
   role: "follower",

@@ -3,7 +3,7 @@ import { request } from "node:http";
 import { gzipSync } from "node:zlib";
 import { expect, onTestFinished, test } from "vitest";
 import { type Dashboard, openDashboard } from "../../../src/lab/dashboard/server.ts";
-import type { TraceRecord } from "../../../src/lib/raft/ports/trace.ts";
+import type { TraceRecord } from "../../../src/lib/operations/diagnostics/trace/views.ts";
 import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from "../../../src/lib/store/keys/format.ts";
 
 async function served(port = 0) {

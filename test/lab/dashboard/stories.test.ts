@@ -6,7 +6,7 @@ import { roleName } from "../../../src/lab/dashboard/page/ring-nodes.ts";
 import type { Scene, StoryName } from "../../../src/lab/dashboard/protocol.ts";
 import { STORIES } from "../../../src/lab/dashboard/stories.ts";
 import { type StoryDeps, StoryTools } from "../../../src/lab/dashboard/story-tools.ts";
-import type { TraceRecord } from "../../../src/lib/raft/ports/trace.ts";
+import type { TraceRecord } from "../../../src/lib/operations/diagnostics/trace/views.ts";
 import { view } from "./scripted-page.ts";
 
 const NODES = ["n1", "n2", "n3", "n4", "n5"];

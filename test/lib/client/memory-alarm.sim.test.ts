@@ -1,6 +1,6 @@
 /** What clients see when a node of a simulated cluster is short of memory. */
 import { expect, test } from "vitest";
-import { CALM_MS, REPORT_WAIT_MS } from "../../../src/lib/raft/driver/memory/alarm-decision.ts";
+import { CALM_MS, REPORT_WAIT_MS } from "../../../src/lib/service/memory/alarm-decision.ts";
 import { type Client, hold, present, type Simulation, simulated, TTL_MS } from "./simulated.ts";
 
 const REFUSED = { code: "LIMIT_EXCEEDED", values: { limit: "memory", allowed: 0 } };

@@ -5,8 +5,8 @@
 import { describe, expect, test, vi } from "vitest";
 import { lastPosition } from "../../../src/lib/raft/core/log.ts";
 import { UNCOMMITTED_ENTRIES_MAX } from "../../../src/lib/raft/core/propose.ts";
-import { encodeOutcomeEnvelope } from "../../../src/lib/raft/driver/apply/envelope.ts";
-import type { SessionLimits } from "../../../src/lib/raft/ports/store.ts";
+import { encodeOutcomeEnvelope } from "../../../src/lib/service/apply/envelope.ts";
+import type { SessionLimits } from "../../../src/lib/service/ports/store.ts";
 import { defineMachine } from "../../../src/lib/store/machine/definition.ts";
 import { decodeMachineResult, encodeCall } from "../../../src/lib/store/machine/format.ts";
 import { TypedMachine } from "../../../src/lib/store/machine/typed-machine.ts";

@@ -1,11 +1,7 @@
 /** A node answers a typed query only from a state that the log has produced, and never from its own `initial`. */
 import { describe, expect, test } from "vitest";
 import { lastPosition } from "../../../src/lib/raft/core/log.ts";
-import {
-  encodeEnvelope,
-  encodeOutcomeEnvelope,
-  encodePartEnvelope,
-} from "../../../src/lib/raft/driver/apply/envelope.ts";
+import { encodeEnvelope, encodeOutcomeEnvelope, encodePartEnvelope } from "../../../src/lib/service/apply/envelope.ts";
 import { byteStringOf } from "../../../src/lib/store/keys/bytes.ts";
 import { encodeQuery } from "../../../src/lib/store/keys/format.ts";
 import { defineMachine } from "../../../src/lib/store/machine/definition.ts";

@@ -1,7 +1,7 @@
 /** The leader logs the outcome of a typed command. These tests play the other members. */
 import { describe, expect, test } from "vitest";
 import { lastPosition } from "../../../src/lib/raft/core/log.ts";
-import { decodeEnvelope } from "../../../src/lib/raft/driver/apply/envelope.ts";
+import { decodeEnvelope } from "../../../src/lib/service/apply/envelope.ts";
 import { byteStringOf } from "../../../src/lib/store/keys/bytes.ts";
 import { encodeCommand } from "../../../src/lib/store/keys/format.ts";
 import { defineMachine } from "../../../src/lib/store/machine/definition.ts";

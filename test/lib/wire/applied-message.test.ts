@@ -1,6 +1,6 @@
 /** The message that reports a digest of applied entries: round trips and invalid input. */
 import { describe, expect, test } from "vitest";
-import type { AppliedMessage } from "../../../src/lib/raft/ports/applied.ts";
+import type { AppliedMessage } from "../../../src/lib/service/ports/applied.ts";
 import { decodeAppliedMessage, encodeAppliedMessage } from "../../../src/lib/wire/applied-message.ts";
 
 const MESSAGE: AppliedMessage = {

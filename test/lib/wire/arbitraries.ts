@@ -3,7 +3,7 @@ import fc from "fast-check";
 import type { Entry } from "../../../src/lib/raft/core/entry.ts";
 import type { Body } from "../../../src/lib/raft/core/message.ts";
 import type { Configuration, Member } from "../../../src/lib/raft/core/types.ts";
-import type { ClientErrorCode, ClientRequest, ClientResponse } from "../../../src/lib/raft/ports/client-listener.ts";
+import type { ClientErrorCode, ClientRequest, ClientResponse } from "../../../src/lib/service/ports/client-listener.ts";
 import type { Frame } from "../../../src/lib/wire/codec-types.ts";
 
 const NAME_CHARACTERS = [..."ABCXYZabcxyz0123456789_-"];

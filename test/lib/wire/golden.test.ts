@@ -5,7 +5,7 @@
 import { expect, test } from "vitest";
 import type { Entry } from "../../../src/lib/raft/core/entry.ts";
 import type { Body } from "../../../src/lib/raft/core/message.ts";
-import type { ClientRequest, ClientResponse } from "../../../src/lib/raft/ports/client-listener.ts";
+import type { ClientRequest, ClientResponse } from "../../../src/lib/service/ports/client-listener.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
 import type { Frame } from "../../../src/lib/wire/codec-types.ts";
 import { createClientCodec } from "../../../src/lib/wire/listener-codec.ts";

@@ -1,8 +1,8 @@
 /** Compares the hand-written code that inspects encoded requests with the generated protobuf decoders. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { decodeEnvelope, encodeEnvelope } from "../../../src/lib/raft/driver/apply/envelope.ts";
-import { hasExtendedBody, isKvFormat } from "../../../src/lib/raft/ports/store.ts";
+import { decodeEnvelope, encodeEnvelope } from "../../../src/lib/service/apply/envelope.ts";
+import { hasExtendedBody, isKvFormat } from "../../../src/lib/service/ports/store.ts";
 import { canonicalRequest } from "../../../src/lib/wire/canonical-request.ts";
 import { encodeBatch } from "../../../src/lib/wire/client-batches.ts";
 import { clientMessageFrom, createClientCodec } from "../../../src/lib/wire/listener-codec.ts";

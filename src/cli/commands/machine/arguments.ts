@@ -3,7 +3,7 @@ import { MACHINE_EN } from "../../../i18n/en/machine.ts";
 import { createTranslator, textsOf } from "../../../i18n/messages.ts";
 import { MACHINE_ZH } from "../../../i18n/zh/machine.ts";
 import { jsonOrUndefined } from "../../../lib/platform/json.ts";
-import { DEFAULT_NAMESPACE } from "../../../lib/raft/ports/store.ts";
+import { DEFAULT_NAMESPACE } from "../../../lib/service/ports/store.ts";
 import { isHandlerName, NAME_CHARACTERS_MAX, RESERVED_NAMES } from "../../../lib/store/machine/definition.ts";
 import { fileName, optionalFlag, parseOneOf, required } from "../../args/arguments.ts";
 import { clientFlags, type StoreTarget, targetOf } from "../../args/client-flags.ts";

@@ -3,7 +3,7 @@
 import { formatSize } from "../../../i18n/format.ts";
 import { tableLines } from "../../../i18n/text-width.ts";
 import type { Operator } from "../../../lib/operations/manage/operator.ts";
-import { DEFAULT_NAMESPACE } from "../../../lib/raft/ports/store.ts";
+import { DEFAULT_NAMESPACE } from "../../../lib/service/ports/store.ts";
 import type { NamespaceLimits } from "../../../lib/store/limits.ts";
 import { parseName } from "../../args/arguments.ts";
 import { type ClusterTarget, clientFlags, targetOf } from "../../args/client-flags.ts";

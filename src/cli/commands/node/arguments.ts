@@ -2,7 +2,7 @@
 
 import type { NatsAccess } from "../../../lib/node/options.ts";
 import type { Timing } from "../../../lib/raft/core/types.ts";
-import { MEMORY_LIMIT_BYTES_MIN } from "../../../lib/raft/ports/memory.ts";
+import { MEMORY_LIMIT_BYTES_MIN } from "../../../lib/service/ports/memory.ts";
 import {
   clusterNameOf,
   fileName,

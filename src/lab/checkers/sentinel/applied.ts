@@ -3,7 +3,7 @@
  * block. The sentinel cannot know which digest is right, so it compares the later ones with the first.
  */
 import type { Member } from "../../../lib/raft/core/types.ts";
-import type { AppliedBlock } from "../../../lib/raft/ports/applied.ts";
+import type { AppliedBlock } from "../../../lib/service/ports/applied.ts";
 import { forgetOldest, memberNameOf } from "./elections.ts";
 import type { ViolationLog } from "./invariants.ts";
 

@@ -18,7 +18,7 @@ import { heartbeats, voteRequests } from "../../../lib/node/compat/election-subj
 import type { ElectionMessage } from "../../../lib/node/compat/ports.ts";
 import { openClusterKeys } from "../../../lib/node/transport/cluster-keys.ts";
 import { realClock } from "../../../lib/platform/real-clock.ts";
-import type { AppliedMessage } from "../../../lib/raft/ports/applied.ts";
+import type { AppliedMessage } from "../../../lib/service/ports/applied.ts";
 import { decodeAppliedMessage } from "../../../lib/wire/applied-message.ts";
 import { createCodec } from "../../../lib/wire/codec.ts";
 import type { Codec, Frame } from "../../../lib/wire/codec-types.ts";

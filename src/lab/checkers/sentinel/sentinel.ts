@@ -5,7 +5,7 @@
  * that share a name but have different cluster ids are checked separately.
  */
 import type { Index, Term } from "../../../lib/raft/core/types.ts";
-import type { AppliedMessage } from "../../../lib/raft/ports/applied.ts";
+import type { AppliedMessage } from "../../../lib/service/ports/applied.ts";
 import type { Frame } from "../../../lib/wire/codec-types.ts";
 import { AppliedEntries } from "./applied.ts";
 import { Commitments } from "./commitments.ts";

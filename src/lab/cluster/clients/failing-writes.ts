@@ -1,5 +1,5 @@
 /** The faults of `failNextWrite` that have not struck yet, and the writes that they can strike. */
-import { isKvFormat } from "../../../lib/raft/ports/store.ts";
+import { isKvFormat } from "../../../lib/service/ports/store.ts";
 import { textOf } from "../../../lib/store/keys/bytes.ts";
 import { decodeCommand } from "../../../lib/store/keys/format.ts";
 import { decodeCall } from "../../../lib/store/machine/format.ts";

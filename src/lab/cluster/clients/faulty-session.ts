@@ -12,7 +12,7 @@ import type { ProposalClient, StoreQueryOptions } from "../../../lib/client/sess
 import { GraftError } from "../../../lib/errors.ts";
 import type { LinkWatcher } from "../../../lib/nats/link.ts";
 import { abortable } from "../../../lib/platform/signals.ts";
-import type { Target } from "../../../lib/raft/ports/client-listener.ts";
+import type { Target } from "../../../lib/service/ports/client-listener.ts";
 import type { ClientProposal } from "../../../lib/wire/proposal.ts";
 import { extendedCommands, storeQueries } from "../../../lib/wire/store-codec.ts";
 import { type ClientWrite, machineWriteOf, storeWriteOf, type WriteFault } from "./failing-writes.ts";

@@ -1,5 +1,5 @@
 /** The table of keys in the Store tab. */
-import type { KeyView } from "../../../lib/raft/ports/trace.ts";
+import type { KeyView } from "../../../lib/operations/diagnostics/trace/views.ts";
 import { button, type Child, html, KeyedChildren, label, rebuild, set, setText } from "./dom.ts";
 import { exactText } from "./exact-text.ts";
 import { t } from "./text.ts";

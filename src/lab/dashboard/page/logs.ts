@@ -1,7 +1,7 @@
 /** Shows the ends of all logs side by side, as in the figures of the Raft paper. */
 import type { PlainPageKey } from "../../../i18n/page-messages.ts";
+import type { NodeView } from "../../../lib/operations/diagnostics/trace/views.ts";
 import type { LogPosition } from "../../../lib/raft/core/types.ts";
-import type { NodeView } from "../../../lib/raft/ports/trace.ts";
 import { type NodeAt, shownTermAt } from "../history.ts";
 import type { AppliedState, ShownEntry } from "../replay/format.ts";
 import { appliedStateElement, cutToColumn } from "./applied-state.ts";

@@ -1,5 +1,5 @@
 /** What the page knows about the cluster. All of it comes from the server's stream, and all of it is bounded. */
-import type { EntryView } from "../../../lib/raft/ports/trace.ts";
+import type { EntryView } from "../../../lib/operations/diagnostics/trace/views.ts";
 import { DashboardHistory, type NodeAt, type TimeRange } from "../history.ts";
 import {
   type About,

@@ -1,5 +1,5 @@
 /** Decides which moment the page shows: the present, or a moment of the history that is paused or played slowly. */
-import type { TraceRecord } from "../../../lib/raft/ports/trace.ts";
+import type { TraceRecord } from "../../../lib/operations/diagnostics/trace/views.ts";
 import type { Model } from "./model.ts";
 import { type MessageFlight, receiversOf, ScreenSchedule, type Step } from "./schedule.ts";
 import { describeStep, isHeartbeat } from "./steps.ts";

@@ -3,7 +3,7 @@
  * a second, so no single speed can show both. Instead, each message gets enough screen time to be followed by eye, and
  * waiting is slowed only a little.
  */
-import type { MessageView, TraceRecord } from "../../../lib/raft/ports/trace.ts";
+import type { MessageView, TraceRecord } from "../../../lib/operations/diagnostics/trace/views.ts";
 import type { Model } from "./model.ts";
 import { linkState } from "./reach.ts";
 import { describeStep, isHeartbeat } from "./steps.ts";

@@ -1,5 +1,5 @@
 /** Says in a sentence what happened in one trace record. A record that has a sentence is a step of the slow motion. */
-import type { MessageView, NodeView, TraceRecord } from "../../../lib/raft/ports/trace.ts";
+import type { MessageView, NodeView, TraceRecord } from "../../../lib/operations/diagnostics/trace/views.ts";
 import { type DashboardHistory, shownTermAt } from "../history.ts";
 import { t } from "./text.ts";
 

@@ -3,7 +3,7 @@
  * clients' leases, and keys.
  */
 import { formatBytes, formatSpan } from "../../../i18n/format.ts";
-import type { LeaseView, LockView, NamespaceView } from "../../../lib/raft/ports/trace.ts";
+import type { LeaseView, LockView, NamespaceView } from "../../../lib/operations/diagnostics/trace/views.ts";
 import type { Context, View } from "./context.ts";
 import { button, countDoubleClickOnce, html, label, named, rebuild, set, setText } from "./dom.ts";
 import { exactText } from "./exact-text.ts";

@@ -2,11 +2,12 @@
  * Explains a node's response to a request. A response says only yes or no, so the reason is read from the node's state
  * right after the step that has handled the request.
  */
+
+import type { NodeView } from "../../../lib/operations/diagnostics/trace/views.ts";
 import type { Effect } from "../../../lib/raft/core/effect.ts";
 import { isUpToDate } from "../../../lib/raft/core/log.ts";
 import type { Body, Message, PreVoteRequest, VoteRequest } from "../../../lib/raft/core/message.ts";
 import type { LogPosition } from "../../../lib/raft/core/types.ts";
-import type { NodeView } from "../../../lib/raft/ports/trace.ts";
 import { shownTermAt } from "../history.ts";
 import type { Decision, DecisionReason } from "./format.ts";
 

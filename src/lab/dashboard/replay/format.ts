@@ -2,8 +2,14 @@
  * What a replay file holds about each scenario. The page imports this file too, so it uses neither Node's types nor
  * the DOM's. Times are virtual times, moved by a few microseconds so that no two events have the same time.
  */
+
+import type {
+  EntryView,
+  MessageKind,
+  MessageView,
+  TraceRecord,
+} from "../../../lib/operations/diagnostics/trace/views.ts";
 import type { LogPosition } from "../../../lib/raft/core/types.ts";
-import type { EntryView, MessageKind, MessageView, TraceRecord } from "../../../lib/raft/ports/trace.ts";
 import type { FaultMark, InBothLanguages } from "../protocol.ts";
 
 export interface ScenarioReplay {

@@ -1,7 +1,7 @@
 /** Turns the keys and values that a scenario writes into the short texts of the page, such as `x = 1`. */
 import type { Entry } from "../../../lib/raft/core/entry.ts";
-import { decodeEnvelope } from "../../../lib/raft/driver/apply/envelope.ts";
-import { isKvFormat } from "../../../lib/raft/ports/store.ts";
+import { decodeEnvelope } from "../../../lib/service/apply/envelope.ts";
+import { isKvFormat } from "../../../lib/service/ports/store.ts";
 import type { ByteString } from "../../../lib/store/keys/bytes.ts";
 import { decodeCommand } from "../../../lib/store/keys/format.ts";
 

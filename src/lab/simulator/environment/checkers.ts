@@ -6,9 +6,9 @@
 import type { Message } from "../../../lib/raft/core/message.ts";
 import type { ServerState } from "../../../lib/raft/core/state.ts";
 import type { Index, LogPosition, Member, Timing } from "../../../lib/raft/core/types.ts";
-import type { LifetimeRule } from "../../../lib/raft/ports/lifetime-rule.ts";
 import type { Recovered } from "../../../lib/raft/ports/storage.ts";
-import { DEFAULT_NAMESPACE } from "../../../lib/raft/ports/store.ts";
+import type { LifetimeRule } from "../../../lib/service/ports/lifetime-rule.ts";
+import { DEFAULT_NAMESPACE } from "../../../lib/service/ports/store.ts";
 import { textOf } from "../../../lib/store/keys/bytes.ts";
 import { decodeCommand, decodeResult } from "../../../lib/store/keys/format.ts";
 import { ClientOutcomes, type ExecutedWrite } from "../../checkers/client-outcomes.ts";

@@ -5,11 +5,11 @@
 
 import type { FormationDriver } from "../../../lib/node/bootstrap/formation-driver.ts";
 import { type NodeEnvironment, type NodeSizes, realEnvironment } from "../../../lib/node/environment.ts";
+import type { StepTracer, Viewer } from "../../../lib/operations/diagnostics/trace/views.ts";
 import type { Message } from "../../../lib/raft/core/message.ts";
 import type { ServerState } from "../../../lib/raft/core/state.ts";
 import type { Timing } from "../../../lib/raft/core/types.ts";
 import type { Driver } from "../../../lib/raft/driver/driver.ts";
-import type { StepTracer, Viewer } from "../../../lib/raft/ports/trace.ts";
 import type { Store } from "../../../lib/store/store.ts";
 import { createCodec } from "../../../lib/wire/codec.ts";
 import type { FormationWait } from "../../../lib/wire/formation-types.ts";

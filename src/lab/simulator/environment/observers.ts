@@ -6,11 +6,11 @@
 
 import type { Message } from "../../../lib/raft/core/message.ts";
 import type { LogPosition, Member } from "../../../lib/raft/core/types.ts";
-import type { LifetimeRule } from "../../../lib/raft/ports/lifetime-rule.ts";
 import type { SnapshotStore } from "../../../lib/raft/ports/snapshots.ts";
-import type { StateMachine } from "../../../lib/raft/ports/state-machine.ts";
 import type { Storage, StorageBatch } from "../../../lib/raft/ports/storage.ts";
-import type { StoreBacklog } from "../../../lib/raft/ports/store.ts";
+import type { LifetimeRule } from "../../../lib/service/ports/lifetime-rule.ts";
+import type { StateMachine } from "../../../lib/service/ports/state-machine.ts";
+import type { StoreBacklog } from "../../../lib/service/ports/store.ts";
 import { SLICE_STEPS } from "../../../lib/store/backlog.ts";
 import { Store } from "../../../lib/store/store.ts";
 import type { Codec } from "../../../lib/wire/codec-types.ts";

@@ -11,7 +11,7 @@
  *
  * The seed and the options determine everything, so two runs have the same trace on any host.
  */
-import type { StateHash } from "../../../lib/raft/driver/apply/state-hash.ts";
+import type { StateHash } from "../../../lib/service/apply/state-hash.ts";
 import { ProgressChecker } from "../../checkers/progress.ts";
 import { Rng } from "../../rng.ts";
 import { forbidNondeterminism } from "../environment/determinism-guard.ts";

@@ -1,7 +1,7 @@
 /** Draws what a seed runs: its workloads, its cluster, and the speed of its lines, disks and CPUs. */
 import { TRAILING_ENTRIES } from "../../../lib/raft/core/state.ts";
 import { DEFAULT_TIMING, DRIFT_MAX, FEATURE_LEVEL_MAX, type Timing } from "../../../lib/raft/core/types.ts";
-import { DEFAULT_NAMESPACE } from "../../../lib/raft/ports/store.ts";
+import { DEFAULT_NAMESPACE } from "../../../lib/service/ports/store.ts";
 import type { Rng } from "../../rng.ts";
 import { drawGreedyLoad, type GreedyLoad } from "../../workload/greedy/greedy-load.ts";
 import { drawDegradation, drawEpisode, type EpisodeSite, FULL_SPEED, settlingMs } from "../faults/episodes.ts";

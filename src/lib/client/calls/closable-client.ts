@@ -2,7 +2,7 @@
 
 import type { Clock } from "../../platform/clock.ts";
 import { within } from "../../platform/deadline.ts";
-import type { Target } from "../../raft/ports/client-listener.ts";
+import type { Target } from "../../service/ports/client-listener.ts";
 import { proposalOf } from "../../wire/client-codec.ts";
 import type { ClientProposal } from "../../wire/proposal.ts";
 import type { CallOptions } from "../session/arguments.ts";

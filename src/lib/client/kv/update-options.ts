@@ -1,5 +1,5 @@
 /** The options of `update`, and what they make of the lifetime of a key that exists. */
-import { LifetimeRule } from "../../raft/ports/lifetime-rule.ts";
+import { LifetimeRule } from "../../service/ports/lifetime-rule.ts";
 import type { CallOptions } from "../session/arguments.ts";
 
 /**

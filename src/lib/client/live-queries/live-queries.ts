@@ -7,7 +7,7 @@
  * - A result counts for the version that had arrived when its query was sent. So no change is missed.
  * - A query is linearizable, and is sent after the previous result has arrived. So results never go back in time.
  */
-import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
+import { DEFAULT_NAMESPACE } from "../../service/ports/store.ts";
 import { resultDigest } from "../../wire/client-codec.ts";
 import { HOLD_MS, hasCode, isTemporary } from "../calls/store-access.ts";
 import type { ClientContext } from "../context.ts";

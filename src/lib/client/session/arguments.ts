@@ -4,7 +4,7 @@
  */
 import { invalidOption, isRecord } from "../../errors.ts";
 import { checkOptionNames } from "../../platform/unknown-options.ts";
-import type { Consistency } from "../../raft/ports/client-listener.ts";
+import type { Consistency } from "../../service/ports/client-listener.ts";
 import { checkedKvOptions, checkedSignal } from "../values/arguments.ts";
 
 /** The option that every call has. */

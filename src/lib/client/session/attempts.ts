@@ -10,7 +10,7 @@ import { type ErrorCode, GraftError, lastReasonOf, NO_LEADER_CAUSES } from "../.
 import { type Backoff, backoffMs } from "../../platform/backoff.ts";
 import type { Clock } from "../../platform/clock.ts";
 import { explainTimeout } from "../../platform/timeouts.ts";
-import { type ClientResponse, MISSED_REQUEST } from "../../raft/ports/client-listener.ts";
+import { type ClientResponse, MISSED_REQUEST } from "../../service/ports/client-listener.ts";
 import type { CallerCodec } from "../../wire/client-codec.ts";
 import type { SessionActivity } from "./activity.ts";
 import type { SentAttempt } from "./reachability.ts";

@@ -14,7 +14,7 @@ import { realClock } from "../../platform/real-clock.ts";
 import { emitWarning } from "../../platform/stderr.ts";
 import { warnOfIgnored } from "../../platform/unknown-options.ts";
 import { REMOVAL_TIMEOUT_MS } from "../../raft/ports/members.ts";
-import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
+import { DEFAULT_NAMESPACE } from "../../service/ports/store.ts";
 import { isClientResponse } from "../../wire/client-batches.ts";
 import { createCallerCodec } from "../../wire/client-codec.ts";
 import { isName } from "../../wire/names.ts";

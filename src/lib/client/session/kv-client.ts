@@ -2,7 +2,7 @@
 
 import { invalidOption, isRecord } from "../../errors.ts";
 import { checkedStoreOptions } from "../../platform/unknown-options.ts";
-import type { Consistency } from "../../raft/ports/client-listener.ts";
+import type { Consistency } from "../../service/ports/client-listener.ts";
 import { textOf } from "../../store/keys/bytes.ts";
 import {
   type Expectation,

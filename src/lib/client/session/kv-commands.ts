@@ -2,7 +2,7 @@
 import { invalidOption, reasonError } from "../../errors.ts";
 import { limitExceeded, tooLarge } from "../../limit-errors.ts";
 import { checkedStoreOptions } from "../../platform/unknown-options.ts";
-import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
+import { DEFAULT_NAMESPACE } from "../../service/ports/store.ts";
 import { textOf } from "../../store/keys/bytes.ts";
 import {
   decodeResult,

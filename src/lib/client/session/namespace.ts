@@ -2,7 +2,7 @@
 import { type GraftError, invalidOption } from "../../errors.ts";
 import type { NatsLink } from "../../nats/link.ts";
 import { isNamespaceInbox, namespaceInboxes } from "../../nats/subjects.ts";
-import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
+import { DEFAULT_NAMESPACE } from "../../service/ports/store.ts";
 import { isName } from "../../wire/names.ts";
 
 /** @throws GraftError INVALID_OPTION */

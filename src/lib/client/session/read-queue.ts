@@ -10,7 +10,7 @@
  */
 import { Fifo } from "../../platform/fifo.ts";
 import { onAbort } from "../../platform/signals.ts";
-import type { ClientRequest } from "../../raft/ports/client-listener.ts";
+import type { ClientRequest } from "../../service/ports/client-listener.ts";
 import { type AttemptDeps, abortError, errorOf, type Failure, NOT_SENT, type Outcome, repeat } from "./attempts.ts";
 import { ClientWindow } from "./client-window.ts";
 import { nextExpectedBytes, QueueBudget, REQUEST_OVERHEAD_BYTES } from "./send-limits.ts";

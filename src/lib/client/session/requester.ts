@@ -16,7 +16,7 @@ import { type LinkFrame, type LinkSubscription, type NatsLink, RETRY_WAIT_MS } f
 import { eventSender, reads, subscriptionToEvents, whoListens } from "../../nats/subjects.ts";
 import type { Clock } from "../../platform/clock.ts";
 import { realClock } from "../../platform/real-clock.ts";
-import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
+import { DEFAULT_NAMESPACE } from "../../service/ports/store.ts";
 import { CLUSTER_FIELD_BYTES_MAX } from "../../wire/cluster-ids.ts";
 import { LEADER_PING, listenerIn, numberIn } from "../../wire/listener-events.ts";
 import { copyOf } from "../../wire/protobuf.ts";

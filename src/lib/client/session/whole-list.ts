@@ -3,7 +3,7 @@
  * in pages, and each page also brings the changes of the keys before it (`Watch` in proto/store.proto).
  */
 import { GraftError, reasonError } from "../../errors.ts";
-import type { Consistency } from "../../raft/ports/client-listener.ts";
+import type { Consistency } from "../../service/ports/client-listener.ts";
 import { byteStringOf } from "../../store/keys/bytes.ts";
 import { ChangeKind, type Decoded, type Watch, type WatchResult } from "../../wire/store-messages.ts";
 import type { KvEntry } from "../values/kv-entry.ts";

@@ -14,7 +14,7 @@
 
 import { invalidOption } from "../../errors.ts";
 import type { LogPosition } from "../../raft/core/types.ts";
-import { encodeSessions, encodeStore, SectionReader } from "../../raft/driver/apply/snapshot-sections.ts";
+import { encodeSessions, encodeStore, SectionReader } from "../../service/apply/snapshot-sections.ts";
 import { Store } from "../../store/store.ts";
 import { ChangeKind } from "../../wire/store-codec.ts";
 

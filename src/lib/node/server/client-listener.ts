@@ -53,8 +53,8 @@ import {
   NOT_LEADER,
   type OnRequest,
   type Respond,
-} from "../../raft/ports/client-listener.ts";
-import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
+} from "../../service/ports/client-listener.ts";
+import { DEFAULT_NAMESPACE } from "../../service/ports/store.ts";
 import { canonicalRequest } from "../../wire/canonical-request.ts";
 import { COMMAND_BYTES_MAX, RESPONSE_BYTES_MAX } from "../../wire/client-codec.ts";
 import { CLUSTER_FIELD_BYTES_MAX } from "../../wire/cluster-ids.ts";

@@ -4,7 +4,7 @@
  * Invariant: a message that names another cluster is never served, and neither is one that names no cluster while a
  * rival leads too. NATS would give such messages to either leader at random.
  */
-import { type ClientResponse, failureResponse } from "../../raft/ports/client-listener.ts";
+import { type ClientResponse, failureResponse } from "../../service/ports/client-listener.ts";
 
 /** `expectedId` is the id that the message names, and null or empty if it names none. */
 export const isMeantFor = (ownId: string, expectedId: string | null, rivalId: string | null): boolean =>

@@ -9,9 +9,9 @@
 import type { LinkFrame, LinkSubscription, NatsLink } from "../../nats/link.ts";
 import { type OnceLog, onceLog, type TransportLog } from "../../nats/log.ts";
 import { mayReplyTo, members } from "../../nats/subjects.ts";
-import type { ClientListener, OnRequest } from "../../raft/ports/client-listener.ts";
 import type { MembersHost } from "../../raft/ports/members.ts";
-import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
+import type { ClientListener, OnRequest } from "../../service/ports/client-listener.ts";
+import { DEFAULT_NAMESPACE } from "../../service/ports/store.ts";
 import {
   type AddressedRequest,
   encodeMembersMessage,

@@ -7,7 +7,7 @@
  */
 import type { LinkFrame, LinkSubscription, NatsLink } from "../../nats/link.ts";
 import { ANY_NAMESPACE, isAnswerable, whoListens } from "../../nats/subjects.ts";
-import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
+import { DEFAULT_NAMESPACE } from "../../service/ports/store.ts";
 import { encodePresent, rollCallIn } from "../../wire/listener-events.ts";
 import type { Rivals } from "../transport/rivals.ts";
 

@@ -7,8 +7,8 @@
  * - A request in a namespace reaches only the built-in store. The state machine belongs to `default`, and so do the
  *   keys that stand in for it in a cluster without one.
  */
-import type { ClientRequest } from "../../raft/ports/client-listener.ts";
-import { DEFAULT_NAMESPACE, isKvFormat } from "../../raft/ports/store.ts";
+import type { ClientRequest } from "../../service/ports/client-listener.ts";
+import { DEFAULT_NAMESPACE, isKvFormat } from "../../service/ports/store.ts";
 import { priorityOf } from "../../wire/priority.ts";
 import { extendedCommands, storeCommands } from "../../wire/store-codec.ts";
 

@@ -12,11 +12,11 @@ import type { Observation, TransferBy } from "../../operations/diagnostics/leade
 import type { NodeSample } from "../../operations/probes/sample.ts";
 import type { MemberChange } from "../../raft/core/event.ts";
 import type { Configuration, LogPosition } from "../../raft/core/types.ts";
-import type { StateHash } from "../../raft/driver/apply/state-hash.ts";
 import type { Announcement } from "../../raft/driver/driver-deps.ts";
 import type { NodeReport } from "../../raft/driver/report.ts";
-import type { ClientRequest, ClientResponse } from "../../raft/ports/client-listener.ts";
 import type { Formation } from "../../raft/ports/storage.ts";
+import type { StateHash } from "../../service/apply/state-hash.ts";
+import type { ClientRequest, ClientResponse } from "../../service/ports/client-listener.ts";
 import type { FormationRequest, FormationWait } from "../../wire/formation-types.ts";
 import type { NodeOptions, RecordingSettings } from "../environment.ts";
 

@@ -2,7 +2,7 @@
  * Finds the limits that are reached and the locks with long waits, in all namespaces. The work is done only on request,
  * and in small steps (`jobs/reading.ts`), so clients' requests pay nothing for it.
  */
-import type { ReadSender } from "../../raft/ports/client-listener.ts";
+import type { ReadSender } from "../../service/ports/client-listener.ts";
 import { textOf } from "../../store/keys/bytes.ts";
 import type { AgeOf } from "../../store/listings.ts";
 import type { Namespace, Namespaces } from "../../store/namespaces.ts";

@@ -3,7 +3,7 @@
  * snapshot's data passes by. Only the beginning of the store is decoded.
  */
 import { PassThrough } from "node:stream";
-import { SectionReader, type SnapshotVersion } from "../../raft/driver/apply/snapshot-sections.ts";
+import { SectionReader, type SnapshotVersion } from "../../service/apply/snapshot-sections.ts";
 import { RecordReader, recordCountOf } from "../../store/keys/snapshot.ts";
 import type { StoreCounts } from "../../store/namespaces.ts";
 import { storeRecords } from "../../wire/store-codec.ts";

@@ -10,7 +10,7 @@
  * beside the handler.
  */
 import { SLOW_SYNC_MS } from "../../raft/core/extensions/sync-time.ts";
-import { COUNTED_MS_MIN, type HandlerName } from "../../raft/driver/apply/slow-calls.ts";
+import { COUNTED_MS_MIN, type HandlerName } from "../../service/apply/slow-calls.ts";
 import type { CpuShortage, SlowHandler } from "../operator/node-status.ts";
 import type { TimeSpan } from "./leader-change/stalls.ts";
 

@@ -9,7 +9,7 @@ import { types } from "node:util";
 import type { Clock } from "../../platform/clock.ts";
 import type { Logger } from "../../platform/log.ts";
 import { QuietPeriods } from "../../platform/quiet-periods.ts";
-import type { HandlerName } from "../../raft/driver/apply/slow-calls.ts";
+import type { HandlerName } from "../../service/apply/slow-calls.ts";
 import { textPropertyOf } from "../../thrown-value.ts";
 
 const HANDLER_BUG = "a handler of the state machine threw an error that looks like a bug";

@@ -7,8 +7,8 @@
  */
 import { GraftError, invalidOption, reasonError } from "../../errors.ts";
 import { limitExceeded } from "../../limit-errors.ts";
-import type { ClientResponse, Respond } from "../../raft/ports/client-listener.ts";
-import type { OperatorHost } from "../../raft/ports/store.ts";
+import type { ClientResponse, Respond } from "../../service/ports/client-listener.ts";
+import type { OperatorHost } from "../../service/ports/store.ts";
 import type { StoredLease } from "../../store/leases.ts";
 import { limitList } from "../../store/limits.ts";
 import {

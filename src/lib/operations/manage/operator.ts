@@ -17,7 +17,7 @@ import {
 import { type GraftError, invalidOption, isRecord, lastReasonOf, reasonError } from "../../errors.ts";
 import { SharedCall } from "../../platform/shared-call.ts";
 import { abortable } from "../../platform/signals.ts";
-import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
+import { DEFAULT_NAMESPACE } from "../../service/ports/store.ts";
 import type { EntryAge } from "../../store/entry-age.ts";
 import {
   CLIENT_NAME_BYTES_MAX,

@@ -3,7 +3,7 @@
 import type { ErrorValues } from "../../errors.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import type { NodeReport } from "../../raft/driver/report.ts";
-import type { MemoryUsage } from "../../raft/ports/memory.ts";
+import type { MemoryUsage } from "../../service/ports/memory.ts";
 import { isCount } from "../../wire/counts.ts";
 import type { FormationWait } from "../../wire/formation-types.ts";
 import { objectIn } from "../../wire/json.ts";

@@ -2,8 +2,8 @@
 
 import type { Member } from "../../raft/core/types.ts";
 import type { NodeReport } from "../../raft/driver/report.ts";
-import type { MemoryUsage } from "../../raft/ports/memory.ts";
 import type { DetectorReport, TransportCounters } from "../../raft/ports/transport.ts";
+import type { MemoryUsage } from "../../service/ports/memory.ts";
 import { isCount } from "../../wire/counts.ts";
 import type { FormationWait } from "../../wire/formation-types.ts";
 import {

@@ -1,17 +1,6 @@
 /** Checks the parts of a node's trace that arrives over NATS. */
 
 import type { Timing } from "../../raft/core/types.ts";
-import type {
-  EntryView,
-  KeyView,
-  LeaseView,
-  LockView,
-  MessageView,
-  NamespaceView,
-  NodeView,
-  StoreView,
-  TraceRecord,
-} from "../../raft/ports/trace.ts";
 import { isCount } from "../../wire/counts.ts";
 import {
   isFlag,
@@ -28,6 +17,17 @@ import {
 import { isName } from "../../wire/names.ts";
 import type { NodeTrace } from "../diagnostics/trace/node-tracer.ts";
 import type { Durations, Measurements } from "../diagnostics/trace/sampling.ts";
+import type {
+  EntryView,
+  KeyView,
+  LeaseView,
+  LockView,
+  MessageView,
+  NamespaceView,
+  NodeView,
+  StoreView,
+  TraceRecord,
+} from "../diagnostics/trace/views.ts";
 
 const isPair = (value: unknown): value is readonly [number, number] =>
   Array.isArray(value) && value.length === 2 && value.every(isCount);

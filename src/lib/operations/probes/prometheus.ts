@@ -6,7 +6,7 @@
  */
 import Registry from "prom-client/lib/registry.js";
 import type { NodeReport } from "../../raft/driver/report.ts";
-import type { MemoryUsage } from "../../raft/ports/memory.ts";
+import type { MemoryUsage } from "../../service/ports/memory.ts";
 import type { ClientLoad, ClientUse } from "../client-load.ts";
 import { BUCKET_BOUNDS_MS, type HistogramCounts } from "../diagnostics/metrics/histogram.ts";
 import type { JobsReport, ScheduleReport } from "../jobs/report.ts";

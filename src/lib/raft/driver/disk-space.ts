@@ -19,11 +19,11 @@
 
 import type { Clock, Timer } from "../../platform/clock.ts";
 import type { Logger } from "../../platform/log.ts";
+import { type ClientResponse, failureResponse } from "../../service/ports/client-listener.ts";
 import type { Message } from "../core/message.ts";
 import { positionAt } from "../core/snapshot.ts";
 import type { ServerState } from "../core/state.ts";
 import type { Index, LogPosition } from "../core/types.ts";
-import { type ClientResponse, failureResponse } from "../ports/client-listener.ts";
 import type { Storage } from "../ports/storage.ts";
 import type { LeadershipOffers } from "./leadership-offers.ts";
 import type { Persister } from "./persist.ts";

@@ -1,26 +1,26 @@
 /** Declares everything that the driver needs from outside, and the observer that it notifies. */
 
 import type { GraftError } from "../../errors.ts";
+import type { StepTracer } from "../../operations/diagnostics/trace/views.ts";
 import type { Clock, WallClock } from "../../platform/clock.ts";
 import type { Logger } from "../../platform/log.ts";
+import type { Sessions } from "../../service/apply/sessions.ts";
+import type { HandlerTimeListener, SlowCalls } from "../../service/apply/slow-calls.ts";
+import type { StateMachineHost } from "../../service/apply/state-machine-host.ts";
+import type { MemoryGuardPorts } from "../../service/memory/memory-guard.ts";
+import type { AppliedBlock } from "../../service/ports/applied.ts";
+import type { ClientListener } from "../../service/ports/client-listener.ts";
+import type { ApplyObserver } from "../../service/ports/divergence.ts";
+import type { Coordinator, CoordinatorHost } from "../../service/ports/store.ts";
+import type { CommandsFile, TypedMachinePort } from "../../service/ports/typed-machine.ts";
+import type { PendingProposals } from "../../service/requests/pending-proposals.ts";
 import type { Effect, Lease } from "../core/effect.ts";
 import type { ServerState } from "../core/state.ts";
 import type { NodeId } from "../core/types.ts";
-import type { AppliedBlock } from "../ports/applied.ts";
-import type { ClientListener } from "../ports/client-listener.ts";
-import type { ApplyObserver } from "../ports/divergence.ts";
 import type { LeaderChangeObserverFactory } from "../ports/leader-change.ts";
 import type { StepRecorder } from "../ports/step-recorder.ts";
 import type { Storage } from "../ports/storage.ts";
-import type { Coordinator, CoordinatorHost } from "../ports/store.ts";
-import type { StepTracer } from "../ports/trace.ts";
 import type { Transport, TransportIdentity } from "../ports/transport.ts";
-import type { CommandsFile, TypedMachinePort } from "../ports/typed-machine.ts";
-import type { Sessions } from "./apply/sessions.ts";
-import type { HandlerTimeListener, SlowCalls } from "./apply/slow-calls.ts";
-import type { StateMachineHost } from "./apply/state-machine-host.ts";
-import type { MemoryGuardPorts } from "./memory/memory-guard.ts";
-import type { PendingProposals } from "./requests/pending-proposals.ts";
 
 /** The effect with which the core reports a change of role, term or leader. */
 export type Announcement = Extract<Effect, { type: "announce" }>;

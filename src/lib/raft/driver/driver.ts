@@ -14,6 +14,18 @@
  */
 
 import { GraftError } from "../../errors.ts";
+import { hashOf, type StateHash } from "../../service/apply/state-hash.ts";
+import {
+  atOnce,
+  type ClientRequest,
+  type ClientResponse,
+  type Enqueue,
+  type Respond,
+} from "../../service/ports/client-listener.ts";
+import type { MemoryUsage } from "../../service/ports/memory.ts";
+import type { OperatorHost } from "../../service/ports/store.ts";
+import { commitLatencyMs } from "../../service/requests/commit-latency.ts";
+import { refused, STOPPED } from "../../service/requests/pending-proposals.ts";
 import type { Effect, RoleStatus } from "../core/effect.ts";
 import type { Entry } from "../core/entry.ts";
 import type { Event, MemberChange } from "../core/event.ts";
@@ -35,28 +47,16 @@ import {
   type NodeId,
   sameMember,
 } from "../core/types.ts";
-import {
-  atOnce,
-  type ClientRequest,
-  type ClientResponse,
-  type Enqueue,
-  type Respond,
-} from "../ports/client-listener.ts";
 import type { DepartureHost } from "../ports/departure-host.ts";
 import type { TransferBy } from "../ports/leader-change.ts";
-import type { MemoryUsage } from "../ports/memory.ts";
 import type { SnapshotSupplier } from "../ports/snapshots.ts";
 import type { Formation } from "../ports/storage.ts";
-import type { OperatorHost } from "../ports/store.ts";
-import { hashOf, type StateHash } from "./apply/state-hash.ts";
 import type { Announcement, DriverDeps } from "./driver-deps.ts";
 import { duplicateId, notLeader, notRecording, withErrorCode } from "./driver-errors.ts";
 import { createDriverParts, type DriverParts } from "./driver-parts.ts";
 import { type Drained, Inbox, isWakeDue } from "./inbox.ts";
 import { type MembersReport, reportOfMembers } from "./members-report.ts";
 import { NodeCounters, type NodeReport } from "./report.ts";
-import { commitLatencyMs } from "./requests/commit-latency.ts";
-import { refused, STOPPED } from "./requests/pending-proposals.ts";
 import { SharedAppends } from "./shared-appends.ts";
 import { SleepWatch } from "./sleep-watch.ts";
 

@@ -2,9 +2,10 @@
  * The interface through which the driver reports the core's steps, so that leader changes can be explained. The
  * leader-change recorder implements it. An observer may read the core's state, but must not change it.
  */
+
+import type { Collection } from "../../service/ports/memory.ts";
 import type { Effect } from "../core/effect.ts";
 import type { Event } from "../core/event.ts";
-import type { Collection } from "./memory.ts";
 
 type Announcement = Extract<Effect, { type: "announce" }>;
 

@@ -15,7 +15,7 @@
  */
 import { createHash } from "node:crypto";
 import { invalidOption } from "../../errors.ts";
-import type { StateMachine } from "../../raft/ports/state-machine.ts";
+import type { StateMachine } from "../../service/ports/state-machine.ts";
 import type { ByteString } from "./bytes.ts";
 import {
   decodeCommand,

@@ -1,7 +1,7 @@
 /** What a node must know about a typed state machine, whose commands and queries have names. */
 
 import type { Index } from "../../raft/core/types.ts";
-import type { OwnStateMachine, TypedState } from "../../raft/ports/typed-machine.ts";
+import type { OwnStateMachine, TypedState } from "../../service/ports/typed-machine.ts";
 import type { OutcomeMachine } from "./outcomes.ts";
 
 /** What `typed-machine/migration` must know about a state machine whose log held commands before it held outcomes. */

@@ -10,7 +10,7 @@
  * Invariant: what counts as a command never changes. Otherwise nodes of two versions would apply one log differently.
  */
 import { GraftError, isRecord } from "../../errors.ts";
-import { NO_STATE_MACHINE } from "../../raft/ports/store.ts";
+import { NO_STATE_MACHINE } from "../../service/ports/store.ts";
 import { isKnownOrLater, isText, oneOf, optional, shaped } from "../../wire/json-checks.ts";
 import { decodeResult } from "../keys/format.ts";
 import { isHandlerName, NAME_CHARACTERS_MAX } from "./definition.ts";

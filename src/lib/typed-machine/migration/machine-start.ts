@@ -10,8 +10,8 @@
 
 import type { Entry } from "../../raft/core/entry.ts";
 import type { Index, Term } from "../../raft/core/types.ts";
-import { decodeEnvelope } from "../../raft/driver/apply/envelope.ts";
-import type { StartRule } from "../../raft/ports/typed-machine.ts";
+import { decodeEnvelope } from "../../service/apply/envelope.ts";
+import type { StartRule } from "../../service/ports/typed-machine.ts";
 
 const RECORD_START = Buffer.from('{"inUse":[');
 

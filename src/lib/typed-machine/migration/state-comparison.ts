@@ -22,8 +22,8 @@ import type { Progress } from "../../raft/core/progress.ts";
 import { isVoter } from "../../raft/core/quorum.ts";
 import { configurationIn, type Leader, type ServerState } from "../../raft/core/state.ts";
 import { featureLevelOf, type NodeId } from "../../raft/core/types.ts";
-import type { StateMachineHost } from "../../raft/driver/apply/state-machine-host.ts";
 import { LeadershipOffers } from "../../raft/driver/leadership-offers.ts";
+import type { StateMachineHost } from "../../service/apply/state-machine-host.ts";
 import type { CommandNames, MigratingMachine } from "../../store/machine/command-names.ts";
 import { NO_STATE, prevails, type ReportedState } from "./prevailing-state.ts";
 

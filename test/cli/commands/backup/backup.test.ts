@@ -9,7 +9,7 @@ import { VERIFY_COMMAND } from "../../../../src/cli/commands/backup/verify.ts";
 import { type CliCommand, runCommand } from "../../../../src/cli/framework/command.ts";
 import { ProgressBar } from "../../../../src/cli/terminal/progress-bar.ts";
 import { formatBytes } from "../../../../src/i18n/format.ts";
-import type { StateMachine } from "../../../../src/lib/raft/ports/state-machine.ts";
+import type { StateMachine } from "../../../../src/lib/service/ports/state-machine.ts";
 import { backupOf, busyReplica, Replica, releasedFiles } from "../../../lib/node/restore/old-cluster.ts";
 import { testFolder } from "../../../support/live-cluster.ts";
 import { FakeStream } from "../../fake-environment.ts";

@@ -10,7 +10,7 @@ import { BYSTANDER, BystanderWorkload } from "../../../../src/lab/simulator/work
 import { drawSetup, type Setup } from "../../../../src/lab/simulator/workloads/setup.ts";
 import type { Workload } from "../../../../src/lab/simulator/workloads/workload.ts";
 import { TOO_LATE } from "../../../../src/lib/node/server/flow/read-scheduler.ts";
-import { failureResponse } from "../../../../src/lib/raft/ports/client-listener.ts";
+import { failureResponse } from "../../../../src/lib/service/ports/client-listener.ts";
 import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";
 import { SEED } from "../../../support/seed.ts";
 

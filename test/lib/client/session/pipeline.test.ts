@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { SessionActivity } from "../../../../src/lib/client/session/activity.ts";
 import { SessionClient, storeClientOf } from "../../../../src/lib/client/session/session-client.ts";
 import type { RequestOutcome } from "../../../../src/lib/client/session/transport.ts";
-import type { ClientErrorCode, ClientRequest } from "../../../../src/lib/raft/ports/client-listener.ts";
+import type { ClientErrorCode, ClientRequest } from "../../../../src/lib/service/ports/client-listener.ts";
 import { encodeCommand } from "../../../../src/lib/store/keys/format.ts";
 import { ownProposalOf } from "../../../../src/lib/wire/client-codec.ts";
 import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";

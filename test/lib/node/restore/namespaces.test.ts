@@ -5,7 +5,7 @@ import { rescueFolder } from "../../../../src/lib/node/restore/rescue.ts";
 import { restoreBackup } from "../../../../src/lib/node/restore/restore.ts";
 import { verify } from "../../../../src/lib/operations/backup/verify.ts";
 import { configurationOfVoters } from "../../../../src/lib/raft/core/types.ts";
-import { encodeLoggedCommand } from "../../../../src/lib/raft/driver/apply/envelope.ts";
+import { encodeLoggedCommand } from "../../../../src/lib/service/apply/envelope.ts";
 import { ClaimState, loggedCommands } from "../../../../src/lib/wire/store-codec.ts";
 import { leaseId, StoreLeader } from "../server/store-leader.ts";
 import { backupOf, busyReplica, diskWith, environmentOn, FOLDER, OLD_ID, startOn } from "./old-cluster.ts";

@@ -10,14 +10,10 @@ import { MemoryFileSystem } from "../../../../src/lab/simulator/environment/memo
 import type { RestoreEnvironment } from "../../../../src/lib/node/restore/successor-folder.ts";
 import { createBackup } from "../../../../src/lib/operations/backup/backup-file.ts";
 import { configurationOfVoters, type LogPosition } from "../../../../src/lib/raft/core/types.ts";
-import {
-  encodeEnvelope,
-  encodeLeaderCommand,
-  encodeRegistration,
-} from "../../../../src/lib/raft/driver/apply/envelope.ts";
-import { Sessions } from "../../../../src/lib/raft/driver/apply/sessions.ts";
 import { latestChunks } from "../../../../src/lib/raft/driver/snapshots/snapshot-manager.ts";
-import type { StateMachine } from "../../../../src/lib/raft/ports/state-machine.ts";
+import { encodeEnvelope, encodeLeaderCommand, encodeRegistration } from "../../../../src/lib/service/apply/envelope.ts";
+import { Sessions } from "../../../../src/lib/service/apply/sessions.ts";
+import type { StateMachine } from "../../../../src/lib/service/ports/state-machine.ts";
 import { openStorage } from "../../../../src/lib/storage/open-storage.ts";
 import { textOf } from "../../../../src/lib/store/keys/bytes.ts";
 import { Store } from "../../../../src/lib/store/store.ts";

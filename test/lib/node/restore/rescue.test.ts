@@ -6,7 +6,7 @@ import type { MemoryFileSystem } from "../../../../src/lab/simulator/environment
 import { type RescueOptions, rescueFolder } from "../../../../src/lib/node/restore/rescue.ts";
 import { loadMachine, machineUrl } from "../../../../src/lib/node/state-machine-module.ts";
 import { configurationOfVoters } from "../../../../src/lib/raft/core/types.ts";
-import { encodeEnvelope, encodeLoggedCommand } from "../../../../src/lib/raft/driver/apply/envelope.ts";
+import { encodeEnvelope, encodeLoggedCommand } from "../../../../src/lib/service/apply/envelope.ts";
 import { encodeCommand } from "../../../../src/lib/store/keys/format.ts";
 import { supersedes } from "../../../../src/lib/wire/lineage.ts";
 import { testFolder } from "../../../support/live-cluster.ts";

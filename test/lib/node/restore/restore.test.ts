@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import { type RestoreOptions, restoreBackup } from "../../../../src/lib/node/restore/restore.ts";
 import { loadMachine, machineUrl } from "../../../../src/lib/node/state-machine-module.ts";
-import { encodeEnvelope } from "../../../../src/lib/raft/driver/apply/envelope.ts";
+import { encodeEnvelope } from "../../../../src/lib/service/apply/envelope.ts";
 import { VERDICT_FILE, writeVerdict } from "../../../../src/lib/storage/verdict-file.ts";
 import { supersedes } from "../../../../src/lib/wire/lineage.ts";
 import { ClaimState, LockKind, RefusalCode } from "../../../../src/lib/wire/store-codec.ts";

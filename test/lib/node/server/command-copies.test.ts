@@ -2,7 +2,7 @@
 import { expect, test, vi } from "vitest";
 import type { ClientAccount } from "../../../../src/lib/node/server/flow/client-accounts.ts";
 import { CommandCopies } from "../../../../src/lib/node/server/flow/command-scheduler.ts";
-import type { ClientRequest, Respond } from "../../../../src/lib/raft/ports/client-listener.ts";
+import type { ClientRequest, Respond } from "../../../../src/lib/service/ports/client-listener.ts";
 
 const ALICE = { id: "alice" } as ClientAccount;
 const BOB = { id: "bob" } as ClientAccount;

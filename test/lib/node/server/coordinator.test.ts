@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { NatsLink } from "../../../../src/lib/nats/link.ts";
 import { StoreCoordinator } from "../../../../src/lib/node/server/coordinator/coordinator.ts";
-import { atOnce } from "../../../../src/lib/raft/ports/client-listener.ts";
+import { atOnce } from "../../../../src/lib/service/ports/client-listener.ts";
 import { Store } from "../../../../src/lib/store/store.ts";
 import { LockKind, type StoreQuery, storeCommands, storeQueries } from "../../../../src/lib/wire/store-codec.ts";
 

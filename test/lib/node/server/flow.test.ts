@@ -15,7 +15,7 @@ import {
   SLICE_MS,
   WAITING_READS_MAX,
 } from "../../../../src/lib/node/server/flow/read-scheduler.ts";
-import type { ClientResponse, Enqueue, OnRequest, Respond } from "../../../../src/lib/raft/ports/client-listener.ts";
+import type { ClientResponse, Enqueue, OnRequest, Respond } from "../../../../src/lib/service/ports/client-listener.ts";
 import { storeQueries } from "../../../../src/lib/wire/store-codec.ts";
 import { VirtualClock } from "../../../support/virtual-clock.ts";
 

@@ -7,7 +7,7 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { connect } from "../../../../src/lib/client/connect.ts";
 import { ClientLink } from "../../../../src/lib/nats/client-link.ts";
 import { connectOperator } from "../../../../src/lib/operations/manage/operator.ts";
-import type { ClientRequest } from "../../../../src/lib/raft/ports/client-listener.ts";
+import type { ClientRequest } from "../../../../src/lib/service/ports/client-listener.ts";
 import { encodeBatch } from "../../../../src/lib/wire/client-batches.ts";
 import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";
 import { type ExtendedCommand, extendedCommands } from "../../../../src/lib/wire/store-codec.ts";

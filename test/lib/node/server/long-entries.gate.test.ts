@@ -5,11 +5,11 @@
 import { expect, test } from "vitest";
 import { DEFERRED_READS_MAX, READS_FIRST_MS } from "../../../../src/lib/node/server/coordinator/deferred-reads.ts";
 import { POLL_PROBES_MAX } from "../../../../src/lib/node/server/coordinator/presence.ts";
-import { encodeEnvelope } from "../../../../src/lib/raft/driver/apply/envelope.ts";
-import { Sessions } from "../../../../src/lib/raft/driver/apply/sessions.ts";
-import { StateMachineHost } from "../../../../src/lib/raft/driver/apply/state-machine-host.ts";
-import { PendingProposals } from "../../../../src/lib/raft/driver/requests/pending-proposals.ts";
-import { atOnce, type ClientResponse } from "../../../../src/lib/raft/ports/client-listener.ts";
+import { encodeEnvelope } from "../../../../src/lib/service/apply/envelope.ts";
+import { Sessions } from "../../../../src/lib/service/apply/sessions.ts";
+import { StateMachineHost } from "../../../../src/lib/service/apply/state-machine-host.ts";
+import { atOnce, type ClientResponse } from "../../../../src/lib/service/ports/client-listener.ts";
+import { PendingProposals } from "../../../../src/lib/service/requests/pending-proposals.ts";
 import { SLICE_STEPS } from "../../../../src/lib/store/backlog.ts";
 import type { Store } from "../../../../src/lib/store/store.ts";
 import {

@@ -9,7 +9,7 @@ import {
 import { NamespaceQueue } from "../../../../src/lib/node/server/flow/namespace-queue.ts";
 import { ReadScheduler, WAITING_READS_MAX } from "../../../../src/lib/node/server/flow/read-scheduler.ts";
 import { READS_MAX } from "../../../../src/lib/raft/core/read-index.ts";
-import type { OnRequest, Respond } from "../../../../src/lib/raft/ports/client-listener.ts";
+import type { OnRequest, Respond } from "../../../../src/lib/service/ports/client-listener.ts";
 import { type StoreQuery, storeQueries } from "../../../../src/lib/wire/store-codec.ts";
 import { VirtualClock } from "../../../support/virtual-clock.ts";
 

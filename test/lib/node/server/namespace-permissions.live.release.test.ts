@@ -7,7 +7,7 @@ import { connect } from "../../../../src/lib/client/connect.ts";
 import { connectNats, type NatsOptions } from "../../../../src/lib/nats/connection.ts";
 import { connectOperator } from "../../../../src/lib/operations/manage/operator.ts";
 import { natsConfig } from "../../../../src/lib/operations/nats-config/nats-config.ts";
-import type { ClientRequest, ClientResponse, Target } from "../../../../src/lib/raft/ports/client-listener.ts";
+import type { ClientRequest, ClientResponse, Target } from "../../../../src/lib/service/ports/client-listener.ts";
 import { encodeCommand, encodeQuery } from "../../../../src/lib/store/keys/format.ts";
 import { encodeBatch } from "../../../../src/lib/wire/client-batches.ts";
 import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { EntryAges } from "../../../../src/lib/node/server/coordinator/entry-ages.ts";
 import { POLLED_NAMESPACES_MAX } from "../../../../src/lib/node/server/coordinator/namespace-duties.ts";
-import { unknownNamespace } from "../../../../src/lib/raft/ports/store.ts";
+import { unknownNamespace } from "../../../../src/lib/service/ports/store.ts";
 import {
   DEFAULT_OPERATOR_LIMITS,
   limitList,

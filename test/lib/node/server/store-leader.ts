@@ -4,8 +4,8 @@
 
 import type { NatsLink } from "../../../../src/lib/nats/link.ts";
 import { StoreCoordinator } from "../../../../src/lib/node/server/coordinator/coordinator.ts";
-import { atOnce, type ClientResponse, type ReadSender } from "../../../../src/lib/raft/ports/client-listener.ts";
-import { DEFAULT_NAMESPACE } from "../../../../src/lib/raft/ports/store.ts";
+import { atOnce, type ClientResponse, type ReadSender } from "../../../../src/lib/service/ports/client-listener.ts";
+import { DEFAULT_NAMESPACE } from "../../../../src/lib/service/ports/store.ts";
 import { limitList, type NamespaceLimits } from "../../../../src/lib/store/limits.ts";
 import { Store } from "../../../../src/lib/store/store.ts";
 import {

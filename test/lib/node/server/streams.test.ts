@@ -1,7 +1,7 @@
 /** Tests the leader's side of streams: reads that stay open, and to which the leader pushes changes or lock grants. */
 import { expect, test } from "vitest";
 import { DECISIONS_MAX } from "../../../../src/lib/node/server/coordinator/grant-streams.ts";
-import { atOnce, type Enqueue, isLastResponse, NOT_LEADER } from "../../../../src/lib/raft/ports/client-listener.ts";
+import { atOnce, type Enqueue, isLastResponse, NOT_LEADER } from "../../../../src/lib/service/ports/client-listener.ts";
 import { claimsIn, countOfClaims, rangesOf } from "../../../../src/lib/wire/claim-ranges.ts";
 import { type StoreQuery, storeQueries, storeResults } from "../../../../src/lib/wire/store-codec.ts";
 import { leaseId, StoreLeader } from "./store-leader.ts";

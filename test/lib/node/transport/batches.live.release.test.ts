@@ -3,7 +3,7 @@ import { type Broker, startBroker } from "../../../../src/lab/broker/server.ts";
 import type { RequestOutcome } from "../../../../src/lib/client/session/transport.ts";
 import { connectNats, type NatsLink } from "../../../../src/lib/nats/connection.ts";
 import { NatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
-import type { ClientRequest, ClientResponse, Respond } from "../../../../src/lib/raft/ports/client-listener.ts";
+import type { ClientRequest, ClientResponse, Respond } from "../../../../src/lib/service/ports/client-listener.ts";
 import { answersFrom, encodeBatch } from "../../../../src/lib/wire/client-batches.ts";
 import { encodeExpectedCluster } from "../../../../src/lib/wire/cluster-ids.ts";
 import { clientMessageFrom, createClientCodec, encodeAnswers } from "../../../../src/lib/wire/listener-codec.ts";

@@ -7,8 +7,8 @@ import type { Body } from "../../../../src/lib/raft/core/message.ts";
 import { BATCH_BYTES_MAX } from "../../../../src/lib/raft/core/replication.ts";
 import { BATCH_ENTRIES_MAX } from "../../../../src/lib/raft/core/state.ts";
 import { type Configuration, configurationOfVoters, type Member } from "../../../../src/lib/raft/core/types.ts";
-import { ENVELOPE_BYTES_MAX } from "../../../../src/lib/raft/driver/requests/admission.ts";
 import { SNAPSHOT_CHUNK_BYTES } from "../../../../src/lib/raft/driver/snapshots/snapshot-manager.ts";
+import { ENVELOPE_BYTES_MAX } from "../../../../src/lib/service/admission.ts";
 import { createCodec } from "../../../../src/lib/wire/codec.ts";
 
 const LARGEST = Number.MAX_SAFE_INTEGER;

@@ -1,7 +1,7 @@
 /**
  * §8: client interaction, one test per rule. Linearizable reads are in thesis-6.4-reads, redirects and answers in
  * test/lib/raft/driver/clients, and the exactly-once execution of retried commands (thesis 6.3) in
- * test/lib/raft/driver/apply.
+ * test/lib/service/apply.
  */
 import { describe, expect, test } from "vitest";
 import { Lab } from "./lab.ts";

@@ -5,7 +5,7 @@ import type { Message } from "../../../../src/lib/raft/core/message.ts";
 import { DiskSpace } from "../../../../src/lib/raft/driver/disk-space.ts";
 import { LeadershipOffers } from "../../../../src/lib/raft/driver/leadership-offers.ts";
 import { type PersistEffect, Persister } from "../../../../src/lib/raft/driver/persist.ts";
-import type { ClientRequest, ClientResponse } from "../../../../src/lib/raft/ports/client-listener.ts";
+import type { ClientRequest, ClientResponse } from "../../../../src/lib/service/ports/client-listener.ts";
 import { FakeStorage, newDisk } from "./fake-storage.ts";
 import { settled } from "./network-rig.ts";
 import { follower, heartbeatAck, levelOneClientId, member, type Rig, readyLeader, TIMING, utf8 } from "./rig.ts";

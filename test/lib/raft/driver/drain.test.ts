@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from "vitest";
-import { encodeEnvelope } from "../../../../src/lib/raft/driver/apply/envelope.ts";
+import { encodeEnvelope } from "../../../../src/lib/service/apply/envelope.ts";
 import {
   candidate,
   follower,

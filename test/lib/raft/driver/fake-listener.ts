@@ -8,7 +8,7 @@ import {
   type ClientRequest,
   type ClientResponse,
   type OnRequest,
-} from "../../../../src/lib/raft/ports/client-listener.ts";
+} from "../../../../src/lib/service/ports/client-listener.ts";
 
 export class FakeListener implements ClientListener {
   /** The calls that the listener has received, in order. */

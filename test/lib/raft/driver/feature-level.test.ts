@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { configurationIn } from "../../../../src/lib/raft/core/state.ts";
 import { FEATURE_LEVEL_FLOOR as FLOOR, featureLevelOf } from "../../../../src/lib/raft/core/types.ts";
-import type { ClientRequest } from "../../../../src/lib/raft/ports/client-listener.ts";
+import type { ClientRequest } from "../../../../src/lib/service/ports/client-listener.ts";
 import { follower, heartbeatAck, member, type Rig, readyLeader, settledLeader, statusOf, TIMING } from "./rig.ts";
 
 const NEXT = FLOOR + 1;

@@ -1,4 +1,4 @@
-import type { Coordinator } from "../../../../src/lib/raft/ports/store.ts";
+import type { Coordinator } from "../../../../src/lib/service/ports/store.ts";
 
 /** Returns a stub of the store's coordinator, for driver tests that never use the built-in store. */
 export const idleCoordinator = (): Coordinator => ({

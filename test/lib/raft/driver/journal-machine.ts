@@ -2,7 +2,7 @@
  * A state machine that records every command in order, so two nodes agree if their journals are equal. A snapshot holds
  * the state at the time of the call, and `restore` replaces the whole journal.
  */
-import type { StateMachine } from "../../../../src/lib/raft/ports/state-machine.ts";
+import type { StateMachine } from "../../../../src/lib/service/ports/state-machine.ts";
 
 const decoder = new TextDecoder();
 const encoder = new TextEncoder();

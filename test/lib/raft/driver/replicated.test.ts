@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from "vitest";
 import type { NodeId } from "../../../../src/lib/raft/core/types.ts";
-import type { ClientResponse } from "../../../../src/lib/raft/ports/client-listener.ts";
+import type { ClientResponse } from "../../../../src/lib/service/ports/client-listener.ts";
 import { type Instance, NetworkRig } from "./network-rig.ts";
 import { utf8 } from "./rig.ts";
 

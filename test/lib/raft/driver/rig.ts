@@ -21,7 +21,6 @@ import {
   type Preferences,
   type Timing,
 } from "../../../../src/lib/raft/core/types.ts";
-import { Sessions } from "../../../../src/lib/raft/driver/apply/sessions.ts";
 import { Driver } from "../../../../src/lib/raft/driver/driver.ts";
 import type {
   Announcement,
@@ -29,11 +28,12 @@ import type {
   DriverObserver,
   LeaderWork,
 } from "../../../../src/lib/raft/driver/driver-deps.ts";
-import type { ClientRequest, ClientResponse } from "../../../../src/lib/raft/ports/client-listener.ts";
-import type { OpenMemoryMeter } from "../../../../src/lib/raft/ports/memory.ts";
 import type { Storage } from "../../../../src/lib/raft/ports/storage.ts";
 import type { Transport } from "../../../../src/lib/raft/ports/transport.ts";
-import type { CommandsRecord } from "../../../../src/lib/raft/ports/typed-machine.ts";
+import { Sessions } from "../../../../src/lib/service/apply/sessions.ts";
+import type { ClientRequest, ClientResponse } from "../../../../src/lib/service/ports/client-listener.ts";
+import type { OpenMemoryMeter } from "../../../../src/lib/service/ports/memory.ts";
+import type { CommandsRecord } from "../../../../src/lib/service/ports/typed-machine.ts";
 import type { NamedStateMachine } from "../../../../src/lib/store/machine/command-names.ts";
 import { Store } from "../../../../src/lib/store/store.ts";
 import { DriverPort } from "../../../../src/lib/typed-machine/driver-port.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { encodeLeaderCommand } from "../../../../src/lib/raft/driver/apply/envelope.ts";
-import { Sessions } from "../../../../src/lib/raft/driver/apply/sessions.ts";
+import { encodeLeaderCommand } from "../../../../src/lib/service/apply/envelope.ts";
+import { Sessions } from "../../../../src/lib/service/apply/sessions.ts";
 import { KvWriter } from "../../../../src/lib/store/keys/bytes.ts";
 import { decodeResult, encodeCommand, type KvItem, putItem } from "../../../../src/lib/store/keys/format.ts";
 import { KvMachine } from "../../../../src/lib/store/keys/state-machine.ts";

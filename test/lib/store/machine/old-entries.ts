@@ -1,7 +1,7 @@
 /** What a leader wrote below feature level 4, beside its clients' commands. */
 import { join } from "node:path";
 import { configurationOfVoters } from "../../../../src/lib/raft/core/types.ts";
-import { encodeEnvelope } from "../../../../src/lib/raft/driver/apply/envelope.ts";
+import { encodeEnvelope } from "../../../../src/lib/service/apply/envelope.ts";
 import { openStorage } from "../../../../src/lib/storage/open-storage.ts";
 import { realFileSystem } from "../../../../src/lib/storage/real-file-system.ts";
 import { encodeCall } from "../../../../src/lib/store/machine/format.ts";

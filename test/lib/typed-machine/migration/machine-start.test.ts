@@ -7,8 +7,8 @@ import {
   encodeOutcomeEnvelope,
   encodePartEnvelope,
   encodeRegistration,
-} from "../../../../src/lib/raft/driver/apply/envelope.ts";
-import { Sessions } from "../../../../src/lib/raft/driver/apply/sessions.ts";
+} from "../../../../src/lib/service/apply/envelope.ts";
+import { Sessions } from "../../../../src/lib/service/apply/sessions.ts";
 import { byteStringOf } from "../../../../src/lib/store/keys/bytes.ts";
 import { encodeCommand } from "../../../../src/lib/store/keys/format.ts";
 import { defineMachine } from "../../../../src/lib/store/machine/definition.ts";

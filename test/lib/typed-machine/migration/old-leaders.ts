@@ -7,7 +7,7 @@ import type { SimulatedNode } from "../../../../src/lab/simulator/environment/no
 import * as levels from "../../../../src/lib/raft/core/extensions/feature-level.ts";
 import { configurationIn, type Leader, type ServerState } from "../../../../src/lib/raft/core/state.ts";
 import { FEATURE_LEVEL_FLOOR, featureLevelOf } from "../../../../src/lib/raft/core/types.ts";
-import { encodeEnvelope } from "../../../../src/lib/raft/driver/apply/envelope.ts";
+import { encodeEnvelope } from "../../../../src/lib/service/apply/envelope.ts";
 import { CommandTrials } from "../../../../src/lib/typed-machine/command-trials.ts";
 import { encodeInUse } from "../../store/machine/old-entries.ts";
 

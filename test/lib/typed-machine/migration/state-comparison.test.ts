@@ -3,7 +3,7 @@
  */
 import { describe, expect, test } from "vitest";
 import { lastPosition } from "../../../../src/lib/raft/core/log.ts";
-import { encodeEnvelope } from "../../../../src/lib/raft/driver/apply/envelope.ts";
+import { encodeEnvelope } from "../../../../src/lib/service/apply/envelope.ts";
 import { defineMachine } from "../../../../src/lib/store/machine/definition.ts";
 import { encodeCall } from "../../../../src/lib/store/machine/format.ts";
 import { TypedMachine } from "../../../../src/lib/store/machine/typed-machine.ts";

@@ -1,6 +1,7 @@
 /** Describes one message of a step: its way, its fields, and why its receiver has decided as it did. */
+
+import type { MessageKind } from "../../../../lib/operations/diagnostics/trace/views.ts";
 import type { LogPosition } from "../../../../lib/raft/core/types.ts";
-import type { MessageKind } from "../../../../lib/raft/ports/trace.ts";
 import { CLIENT_END, type Decision, type ReplayStep, type Transit, type TransitMessage } from "../../replay/format.ts";
 import { html, svg } from "../dom.ts";
 import { messageLabel, messageShape } from "../ring-messages.ts";

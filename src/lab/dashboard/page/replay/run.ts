@@ -1,5 +1,5 @@
 /** Answers what a replay's cluster looked like at any moment of its run. */
-import type { NodeView, TraceRecord } from "../../../../lib/raft/ports/trace.ts";
+import type { NodeView, TraceRecord } from "../../../../lib/operations/diagnostics/trace/views.ts";
 import { DashboardHistory } from "../../history.ts";
 import type { AppliedState, Membership, ScenarioReplay, SentRequest, ShownEntry } from "../../replay/format.ts";
 import { fitsNarrowColumn } from "../applied-state.ts";

@@ -1,6 +1,6 @@
 /** Faults of the processes of the coordination workload. Their durations are drawn around the TTL of a lease. */
 
-import { DEFAULT_NAMESPACE } from "../../../../lib/raft/ports/store.ts";
+import { DEFAULT_NAMESPACE } from "../../../../lib/service/ports/store.ts";
 import { cutBothWays, cutLink } from "../../environment/link-conditions.ts";
 import { FAST_RATE, SLOW_RATE } from "../../faults/slewed-clocks.ts";
 import type { FaultTable, FaultTools } from "../../faults/tools.ts";

@@ -6,7 +6,7 @@
 import { type Graft, graftOver } from "../../../../lib/client/graft.ts";
 import { abortablePause } from "../../../../lib/platform/signals.ts";
 import { DRIFT_MAX } from "../../../../lib/raft/core/types.ts";
-import { DEFAULT_NAMESPACE } from "../../../../lib/raft/ports/store.ts";
+import { DEFAULT_NAMESPACE } from "../../../../lib/service/ports/store.ts";
 import type { CoordinationEvent } from "../../../checkers/coordination/events.ts";
 import type { Rng } from "../../../rng.ts";
 import type { ActivityDeps, WorkloadProcess } from "../../../workload/activity.ts";

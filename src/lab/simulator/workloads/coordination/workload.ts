@@ -6,7 +6,7 @@
  * may remain and every watcher must catch up. At last the clients close, and no lease may remain.
  */
 
-import { DEFAULT_NAMESPACE } from "../../../../lib/raft/ports/store.ts";
+import { DEFAULT_NAMESPACE } from "../../../../lib/service/ports/store.ts";
 import type { CoordinationEvent } from "../../../checkers/coordination/events.ts";
 import { type Activity, type CreateActivity, GIVEN_UP, repeatActivity } from "../../../workload/activity.ts";
 import {

@@ -13,7 +13,12 @@ import {
 import type { HeldWatch } from "../../../operations/application/survey.ts";
 import { shortText } from "../../../operations/jobs/reading.ts";
 import type { Logger } from "../../../platform/log.ts";
-import { type ClientResponse, failureResponse, NOT_LEADER, type Respond } from "../../../raft/ports/client-listener.ts";
+import {
+  type ClientResponse,
+  failureResponse,
+  NOT_LEADER,
+  type Respond,
+} from "../../../service/ports/client-listener.ts";
 import {
   type Coordinator,
   type CoordinatorHost,
@@ -23,7 +28,7 @@ import {
   type StoreRead,
   type StoreReadOptions,
   unknownNamespace,
-} from "../../../raft/ports/store.ts";
+} from "../../../service/ports/store.ts";
 import type { EntryAge } from "../../../store/entry-age.ts";
 import { textOf } from "../../../store/keys/bytes.ts";
 import type { StoredLease } from "../../../store/leases.ts";

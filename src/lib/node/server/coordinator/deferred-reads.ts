@@ -5,8 +5,9 @@
  * A mass expiry is a series of entries that each leave a backlog. The leader logs the next one only when these reads
  * have been served, or after `READS_FIRST_MS`, so neither keeps the other waiting.
  */
-import { FairBudget } from "../../../raft/driver/requests/fair-budget.ts";
-import { type Enqueue, failureResponse, NOT_LEADER, type Respond } from "../../../raft/ports/client-listener.ts";
+
+import { type Enqueue, failureResponse, NOT_LEADER, type Respond } from "../../../service/ports/client-listener.ts";
+import { FairBudget } from "../../../service/requests/fair-budget.ts";
 import type { Namespace } from "../../../store/namespaces.ts";
 
 /** The namespaces share this limit. */

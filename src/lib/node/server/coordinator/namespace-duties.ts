@@ -5,7 +5,7 @@
  * when its next deadline has come, so an idle namespace costs nothing. Its duties begin with its first poll or query,
  * which only makes its leases and TTLs last longer.
  */
-import type { LeaderCommand } from "../../../raft/ports/store.ts";
+import type { LeaderCommand } from "../../../service/ports/store.ts";
 import type { Namespace, Namespaces } from "../../../store/namespaces.ts";
 import { TermDuties, type TermDutiesDeps } from "./term-duties.ts";
 

@@ -12,7 +12,7 @@ import {
   isLastResponse,
   type ReadSender,
   type Respond,
-} from "../../../raft/ports/client-listener.ts";
+} from "../../../service/ports/client-listener.ts";
 import type { StoreResult } from "../../../wire/store-codec.ts";
 
 /** What a message costs besides its result. This also limits the number of small messages on a client's line. */

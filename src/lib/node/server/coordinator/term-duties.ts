@@ -10,7 +10,7 @@ import type { NatsLink } from "../../../nats/link.ts";
 import { mayReplyTo } from "../../../nats/subjects.ts";
 import type { HeldWatch } from "../../../operations/application/survey.ts";
 import type { Clock } from "../../../platform/clock.ts";
-import { DEFAULT_NAMESPACE, type LeaderCommand } from "../../../raft/ports/store.ts";
+import { DEFAULT_NAMESPACE, type LeaderCommand } from "../../../service/ports/store.ts";
 import type { StoredLease } from "../../../store/leases.ts";
 import type { Namespace } from "../../../store/namespaces.ts";
 import { invalid, leaseExpired } from "../../../store/refusal.ts";

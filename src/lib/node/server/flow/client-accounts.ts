@@ -4,7 +4,7 @@
  * under one prefix.
  */
 import type { ClientUse } from "../../../operations/client-load.ts";
-import { DEFAULT_NAMESPACE } from "../../../raft/ports/store.ts";
+import { DEFAULT_NAMESPACE } from "../../../service/ports/store.ts";
 
 /** The busiest clients are reported for the last complete period of this length. */
 const PERIOD_MS = 10_000;

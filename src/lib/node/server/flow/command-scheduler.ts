@@ -16,7 +16,6 @@
 import type { Clock, Timer } from "../../../platform/clock.ts";
 import { BATCHED_PATH, type Flight, FlowWindow } from "../../../platform/flow-window.ts";
 import { freeIfLarge } from "../../../platform/large-buffers.ts";
-import { FairBudget } from "../../../raft/driver/requests/fair-budget.ts";
 import {
   atOnce,
   type ClientRequest,
@@ -24,7 +23,8 @@ import {
   NOT_LEADER,
   type OnRequest,
   type Respond,
-} from "../../../raft/ports/client-listener.ts";
+} from "../../../service/ports/client-listener.ts";
+import { FairBudget } from "../../../service/requests/fair-budget.ts";
 import { copyOf } from "../../../wire/protobuf.ts";
 import type { ClientAccount } from "./client-accounts.ts";
 import type { Job } from "./fair-queue.ts";

@@ -15,7 +15,6 @@
  */
 
 import type { Clock } from "../../../platform/clock.ts";
-import { FairBudget } from "../../../raft/driver/requests/fair-budget.ts";
 import {
   atOnce,
   type ClientRequest,
@@ -25,7 +24,8 @@ import {
   NOT_LEADER,
   type OnRequest,
   type Respond,
-} from "../../../raft/ports/client-listener.ts";
+} from "../../../service/ports/client-listener.ts";
+import { FairBudget } from "../../../service/requests/fair-budget.ts";
 import { resultDigest } from "../../../wire/client-codec.ts";
 import { priorityOf } from "../../../wire/priority.ts";
 import { storeQueries } from "../../../wire/store-codec.ts";

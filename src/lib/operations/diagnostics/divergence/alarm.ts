@@ -1,6 +1,6 @@
 /** Describes a divergence for the log and for the list of alarms. */
 
-import type { Divergence } from "../../../raft/ports/divergence.ts";
+import type { Divergence } from "../../../service/ports/divergence.ts";
 import type { Alarm } from "../../operator/node-status.ts";
 
 const CAUSES =

@@ -5,10 +5,10 @@
  */
 
 import type { Index } from "../../../raft/core/types.ts";
-import { CheckedStateMachine, type SnapshotStream } from "../../../raft/driver/apply/checked-state-machine.ts";
-import type { StatePart } from "../../../raft/ports/divergence.ts";
 import type { SnapshotStore } from "../../../raft/ports/snapshots.ts";
-import { hasReplicatedState } from "../../../raft/ports/typed-machine.ts";
+import { CheckedStateMachine, type SnapshotStream } from "../../../service/apply/checked-state-machine.ts";
+import type { StatePart } from "../../../service/ports/divergence.ts";
+import { hasReplicatedState } from "../../../service/ports/typed-machine.ts";
 import type { NamedStateMachine } from "../../../store/machine/command-names.ts";
 import type { Store } from "../../../store/store.ts";
 

@@ -14,14 +14,14 @@
 import type { Clock, Timer } from "../../../platform/clock.ts";
 import type { Logger } from "../../../platform/log.ts";
 import { type Configuration, type Index, type Member, type NodeId, sameMember } from "../../../raft/core/types.ts";
-import type { ClientResponse } from "../../../raft/ports/client-listener.ts";
+import type { ClientResponse } from "../../../service/ports/client-listener.ts";
 import type {
   ApplyObserver,
   Difference,
   Divergence,
   RangeDigests,
   StateDigest,
-} from "../../../raft/ports/divergence.ts";
+} from "../../../service/ports/divergence.ts";
 import {
   DIFFERENCES_MAX,
   decodeDigestReport,

@@ -12,7 +12,7 @@ import type {
   RangeDigests,
   StateDigest,
   StatePart,
-} from "../../../raft/ports/divergence.ts";
+} from "../../../service/ports/divergence.ts";
 import { partsOf, type ResultDigests } from "./result-digests.ts";
 import type { StateDigests } from "./state-digests.ts";
 

@@ -6,8 +6,8 @@
  */
 import { crc32 } from "node:zlib";
 import type { Index } from "../../../raft/core/types.ts";
-import type { ClientResponse } from "../../../raft/ports/client-listener.ts";
-import type { IndexRange, RangeDigests } from "../../../raft/ports/divergence.ts";
+import type { ClientResponse } from "../../../service/ports/client-listener.ts";
+import type { IndexRange, RangeDigests } from "../../../service/ports/divergence.ts";
 import { RANGE_PARTS_MAX } from "../../../wire/digest-report.ts";
 
 /** The ring takes 2 MiB, and lasts for half a minute at 15,000 entries a second. */

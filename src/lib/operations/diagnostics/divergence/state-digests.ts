@@ -7,8 +7,8 @@
 import { createHash } from "node:crypto";
 import type { Clock } from "../../../platform/clock.ts";
 import type { Index } from "../../../raft/core/types.ts";
-import type { SnapshotStream } from "../../../raft/driver/apply/checked-state-machine.ts";
-import type { StateDigest, StatePart } from "../../../raft/ports/divergence.ts";
+import type { SnapshotStream } from "../../../service/apply/checked-state-machine.ts";
+import type { StateDigest, StatePart } from "../../../service/ports/divergence.ts";
 import type { ComparedState } from "./compared-state.ts";
 import { DigestSchedule, type Occasion } from "./digest-schedule.ts";
 

@@ -20,7 +20,7 @@
 import type { Cause } from "../../../raft/core/effect.ts";
 import type { NodeId, Term } from "../../../raft/core/types.ts";
 import type { TransferBy } from "../../../raft/ports/leader-change.ts";
-import { MEMORY_WARNING_PERCENT } from "../../../raft/ports/memory.ts";
+import { MEMORY_WARNING_PERCENT } from "../../../service/ports/memory.ts";
 import type { Ended, Hint, Leads, Lost, Missed, NodeHealth, Observation, Stall, ThreadLoad } from "./observation.ts";
 import { hasLostContact, missedInChange, timeMissed } from "./relevance.ts";
 import { clipped, middleOf, SLACK_MS, stallsAround, type TimeSpan, worstStall } from "./stalls.ts";

@@ -21,7 +21,7 @@ import { isVoter } from "../../../raft/core/quorum.ts";
 import { isCampaigning, type Leader, type ServerState } from "../../../raft/core/state.ts";
 import type { NodeId, Term } from "../../../raft/core/types.ts";
 import type { LeaderChangeObserver, NodeConditions, TransferBy } from "../../../raft/ports/leader-change.ts";
-import type { Collection } from "../../../raft/ports/memory.ts";
+import type { Collection } from "../../../service/ports/memory.ts";
 import type { EventBus } from "../event-bus.ts";
 import { BusyTime } from "./busy-time.ts";
 import { EventLoopMonitor, type OnEventLoopDelay } from "./event-loop-monitor.ts";

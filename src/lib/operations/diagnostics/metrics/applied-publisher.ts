@@ -2,7 +2,7 @@
 
 import type { NatsLink } from "../../../nats/link.ts";
 import { appliedBy } from "../../../nats/subjects.ts";
-import type { AppliedBlock, AppliedMessage } from "../../../raft/ports/applied.ts";
+import type { AppliedBlock, AppliedMessage } from "../../../service/ports/applied.ts";
 import { encodeAppliedMessage } from "../../../wire/applied-message.ts";
 import type { KeySource } from "../../../wire/signature.ts";
 

@@ -4,7 +4,7 @@
  */
 
 import type { Clock } from "../../../platform/clock.ts";
-import type { ClientListener, OnRequest, Respond } from "../../../raft/ports/client-listener.ts";
+import type { ClientListener, OnRequest, Respond } from "../../../service/ports/client-listener.ts";
 import type { NodeMetrics } from "./node-metrics.ts";
 
 export interface EndpointTally {

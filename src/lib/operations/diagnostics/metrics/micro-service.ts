@@ -14,7 +14,7 @@ import type { LinkFrame, NatsLink } from "../../../nats/link.ts";
 import { type OnceLog, onceLog, type TransportLog } from "../../../nats/log.ts";
 import { LEADERS, mayReplyTo, proposals, reads } from "../../../nats/subjects.ts";
 import type { Clock, WallClock } from "../../../platform/clock.ts";
-import { DEFAULT_NAMESPACE } from "../../../raft/ports/store.ts";
+import { DEFAULT_NAMESPACE } from "../../../service/ports/store.ts";
 import type { EndpointTally, MeteredListener } from "./metered-listener.ts";
 
 export interface NatsServiceOptions {

@@ -1,6 +1,6 @@
 /** Summarizes Raft messages for the dashboard, samples them when there are too many, and accumulates durations. */
 import type { Message } from "../../../raft/core/message.ts";
-import type { MessageView } from "../../../raft/ports/trace.ts";
+import type { MessageView } from "./views.ts";
 
 export function messageView({ from: { id: from }, to, term, body }: Message): MessageView {
   const base = { kind: body.type, from, to, term, index: 0 };

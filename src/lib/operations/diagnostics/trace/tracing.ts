@@ -7,8 +7,8 @@
 import type { Event } from "../../../raft/core/event.ts";
 import type { Message } from "../../../raft/core/message.ts";
 import type { ServerState } from "../../../raft/core/state.ts";
-import type { EntryView, NodeView, StepTracer, Viewer } from "../../../raft/ports/trace.ts";
 import { type NodeTrace, NodeTracer, type TraceRequest } from "./node-tracer.ts";
+import type { EntryView, NodeView, StepTracer, Viewer } from "./views.ts";
 
 export interface TraceObserver {
   readonly id: string;

@@ -6,9 +6,8 @@ import type { Entry } from "../../../raft/core/entry.ts";
 import { type Log, lastPosition, termAt } from "../../../raft/core/log.ts";
 import { isVoter } from "../../../raft/core/quorum.ts";
 import { configurationIn, knownLeader, type ServerState } from "../../../raft/core/state.ts";
-import { decodeEnvelope } from "../../../raft/driver/apply/envelope.ts";
-import { isKvFormat } from "../../../raft/ports/store.ts";
-import type { EntryView, LockView, NodeView, StoreView, ValuePreview, Viewer } from "../../../raft/ports/trace.ts";
+import { decodeEnvelope } from "../../../service/apply/envelope.ts";
+import { isKvFormat } from "../../../service/ports/store.ts";
 import { type ByteString, byteStringOf, textOf } from "../../../store/keys/bytes.ts";
 import { decodeCommand } from "../../../store/keys/format.ts";
 import type { StoredLease } from "../../../store/leases.ts";
@@ -16,6 +15,7 @@ import type { Lock } from "../../../store/lock.ts";
 import type { Namespace } from "../../../store/namespaces.ts";
 import type { Store } from "../../../store/store.ts";
 import { extendedCommands, LockKind } from "../../../wire/store-codec.ts";
+import type { EntryView, LockView, NodeView, StoreView, ValuePreview, Viewer } from "./views.ts";
 
 export interface ViewerDeps {
   readonly state: ServerState;

@@ -21,6 +21,7 @@
 import { type GraftError, reasonError } from "../../../errors.ts";
 import type { Clock } from "../../../platform/clock.ts";
 import { inTimeSlices } from "../../../platform/time-slices.ts";
+import type { Applied, StateMachineHost } from "../../../service/apply/state-machine-host.ts";
 import type { Event } from "../../core/event.ts";
 import { configurationAt } from "../../core/log.ts";
 import type { InstallSnapshot, Message } from "../../core/message.ts";
@@ -28,7 +29,6 @@ import { positionAt } from "../../core/snapshot.ts";
 import type { ServerState } from "../../core/state.ts";
 import type { Configuration, Index, LogPosition, NodeId, SnapshotMeta } from "../../core/types.ts";
 import type { PinnedSnapshot, SnapshotSink, SnapshotStore } from "../../ports/snapshots.ts";
-import type { Applied, StateMachineHost } from "../apply/state-machine-host.ts";
 import { isDamage, isDiskFull, isRecoverable } from "./snapshot-errors.ts";
 import { isWritingBehind, retryTimeMs, SnapshotPace } from "./snapshot-pace.ts";
 import { SnapshotReceiver } from "./snapshot-receiver.ts";

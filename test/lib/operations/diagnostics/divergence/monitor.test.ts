@@ -4,9 +4,9 @@ import {
   ResultDigests,
   RING_ENTRIES,
 } from "../../../../../src/lib/operations/diagnostics/divergence/result-digests.ts";
-import { encodeOutcomeEnvelope, encodePartEnvelope } from "../../../../../src/lib/raft/driver/apply/envelope.ts";
-import type { DigestReport } from "../../../../../src/lib/raft/ports/divergence.ts";
-import type { StateMachine } from "../../../../../src/lib/raft/ports/state-machine.ts";
+import { encodeOutcomeEnvelope, encodePartEnvelope } from "../../../../../src/lib/service/apply/envelope.ts";
+import type { DigestReport } from "../../../../../src/lib/service/ports/divergence.ts";
+import type { StateMachine } from "../../../../../src/lib/service/ports/state-machine.ts";
 import { byteStringOf } from "../../../../../src/lib/store/keys/bytes.ts";
 import { encodeCommand } from "../../../../../src/lib/store/keys/format.ts";
 import { defineMachine } from "../../../../../src/lib/store/machine/definition.ts";

@@ -6,11 +6,11 @@ import { DivergenceMonitor } from "../../../../../src/lib/operations/diagnostics
 import { createEventBus } from "../../../../../src/lib/operations/diagnostics/leader-change/event-bus.ts";
 import type { Entry } from "../../../../../src/lib/raft/core/entry.ts";
 import type { Member } from "../../../../../src/lib/raft/core/types.ts";
-import { encodeEnvelope } from "../../../../../src/lib/raft/driver/apply/envelope.ts";
-import { Sessions } from "../../../../../src/lib/raft/driver/apply/sessions.ts";
-import { StateMachineHost } from "../../../../../src/lib/raft/driver/apply/state-machine-host.ts";
-import { PendingProposals } from "../../../../../src/lib/raft/driver/requests/pending-proposals.ts";
-import type { Divergence } from "../../../../../src/lib/raft/ports/divergence.ts";
+import { encodeEnvelope } from "../../../../../src/lib/service/apply/envelope.ts";
+import { Sessions } from "../../../../../src/lib/service/apply/sessions.ts";
+import { StateMachineHost } from "../../../../../src/lib/service/apply/state-machine-host.ts";
+import type { Divergence } from "../../../../../src/lib/service/ports/divergence.ts";
+import { PendingProposals } from "../../../../../src/lib/service/requests/pending-proposals.ts";
 import type { NamedStateMachine } from "../../../../../src/lib/store/machine/command-names.ts";
 import { isRejection } from "../../../../../src/lib/store/machine/format.ts";
 import { Store } from "../../../../../src/lib/store/store.ts";

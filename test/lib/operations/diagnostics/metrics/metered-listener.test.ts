@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { MeteredListener } from "../../../../../src/lib/operations/diagnostics/metrics/metered-listener.ts";
-import type { ClientRequest, ClientResponse, Respond } from "../../../../../src/lib/raft/ports/client-listener.ts";
+import type { ClientRequest, ClientResponse, Respond } from "../../../../../src/lib/service/ports/client-listener.ts";
 import { VirtualClock } from "../../../../support/virtual-clock.ts";
 
 const READ: ClientRequest = { type: "read", consistency: "stale", query: new Uint8Array() };

@@ -7,15 +7,15 @@ import type { InstallSnapshot, Message } from "../../../../../src/lib/raft/core/
 import { newProgress } from "../../../../../src/lib/raft/core/progress.ts";
 import { initialState, type ServerState } from "../../../../../src/lib/raft/core/state.ts";
 import { type Configuration, configurationOfVoters } from "../../../../../src/lib/raft/core/types.ts";
-import { encodeEnvelope } from "../../../../../src/lib/raft/driver/apply/envelope.ts";
-import { Sessions } from "../../../../../src/lib/raft/driver/apply/sessions.ts";
-import { StateMachineHost } from "../../../../../src/lib/raft/driver/apply/state-machine-host.ts";
-import { PendingProposals } from "../../../../../src/lib/raft/driver/requests/pending-proposals.ts";
 import {
   latestChunks,
   type SnapshotHandlers,
   SnapshotManager,
 } from "../../../../../src/lib/raft/driver/snapshots/snapshot-manager.ts";
+import { encodeEnvelope } from "../../../../../src/lib/service/apply/envelope.ts";
+import { Sessions } from "../../../../../src/lib/service/apply/sessions.ts";
+import { StateMachineHost } from "../../../../../src/lib/service/apply/state-machine-host.ts";
+import { PendingProposals } from "../../../../../src/lib/service/requests/pending-proposals.ts";
 import { Store } from "../../../../../src/lib/store/store.ts";
 import { VirtualClock } from "../../../../support/virtual-clock.ts";
 import { JournalMachine } from "../journal-machine.ts";
