@@ -70,6 +70,6 @@ export type { NatsAccess, NatsSecurity, NatsTls } from "./lib/nats/security.ts";
 export type { Logger } from "./lib/platform/log.ts";
 export type { MemberReport, MembersReport } from "./lib/raft/ports/members.ts";
 export type { Consistency } from "./lib/service/ports/client-listener.ts";
+export type { InputSchema } from "./lib/service/typed-machine/definition.ts";
 export type { Expectation } from "./lib/store/keys/format.ts";
 export type { StoreLimits } from "./lib/store/limits.ts";
-export type { InputSchema } from "./lib/store/machine/definition.ts";

@@ -107,10 +107,10 @@ export type { NodeReport } from "./lib/raft/driver/report.ts";
 export type { StateHash } from "./lib/service/apply/state-hash.ts";
 export type { MemoryReading, MemoryUsage } from "./lib/service/ports/memory.ts";
 export type { StateMachine, StateMachineFactory } from "./lib/service/ports/state-machine.ts";
+export { defineMachine, type MachineDefinition } from "./lib/service/typed-machine/definition.ts";
 export type { EntryAge } from "./lib/store/entry-age.ts";
 export type { NamespaceLimits, OperatorLimits } from "./lib/store/limits.ts";
 export type { ListedClient, ListedNamespace } from "./lib/store/listings.ts";
-export { defineMachine, type MachineDefinition } from "./lib/store/machine/definition.ts";
 export type { FormationWait } from "./lib/wire/formation-types.ts";
 
 /**

@@ -1,7 +1,7 @@
 /** The handlers of `examples/inventory-machine.ts`, and their copies in the guide. */
 import { afterEach, expect, test, vi } from "vitest";
 import definition, { RESERVATION_MS } from "../../examples/inventory-machine.ts";
-import { local } from "../lib/store/machine/local-machine.ts";
+import { local } from "../lib/service/typed-machine/local-machine.ts";
 import { read } from "./pages.ts";
 
 afterEach(() => vi.restoreAllMocks());

@@ -14,7 +14,7 @@ import {
   startNode,
 } from "../../src/index.ts";
 import { startBroker } from "../../src/lab/broker/server.ts";
-import { writeOldFolders } from "../lib/store/machine/old-entries.ts";
+import { writeOldFolders } from "../lib/service/typed-machine/old-entries.ts";
 import { eventually } from "../support/eventually.ts";
 import { STEADY, testFolder } from "../support/live-cluster.ts";
 

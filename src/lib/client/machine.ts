@@ -12,9 +12,9 @@ import {
   type MachineDefinition,
   NAME_CHARACTERS_MAX,
   RESERVED_NAMES,
-} from "../store/machine/definition.ts";
-import { type CallKind, encodeCall, valueIn } from "../store/machine/format.ts";
-import { JSON_ALLOWED, NotJson } from "../store/machine/json.ts";
+} from "../service/typed-machine/definition.ts";
+import { type CallKind, encodeCall, valueIn } from "../service/typed-machine/format.ts";
+import { JSON_ALLOWED, NotJson } from "../service/typed-machine/state/json.ts";
 import type { LiveQueries } from "./live-queries/live-queries.ts";
 import type { CallTracer } from "./monitor/call-tracer.ts";
 import { type CallOptions, checkedQueryOptions, onlySignalIn, type QueryOptions } from "./session/arguments.ts";

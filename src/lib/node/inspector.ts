@@ -34,7 +34,7 @@ import { configurationIn, type ServerState } from "../raft/core/state.ts";
 import { type NodeId, sameMember } from "../raft/core/types.ts";
 import type { NodeReport } from "../raft/driver/report.ts";
 import type { MemoryUsage } from "../service/ports/memory.ts";
-import type { CommandNames } from "../store/machine/command-names.ts";
+import type { CommandNames } from "../service/typed-machine/command-names.ts";
 import type { StoreState } from "../store/state.ts";
 import type { Store } from "../store/store.ts";
 import type { FormationWait } from "../wire/formation-types.ts";

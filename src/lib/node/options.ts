@@ -23,7 +23,7 @@ import {
   WAIT_MS_MAX,
 } from "../raft/core/types.ts";
 import { MEMORY_LIMIT_BYTES_MIN } from "../service/ports/memory.ts";
-import { isMachineDefinition, type MachineDefinition } from "../store/machine/definition.ts";
+import { isMachineDefinition, type MachineDefinition } from "../service/typed-machine/definition.ts";
 import type { FormationWait } from "../wire/formation-types.ts";
 import { isName } from "../wire/names.ts";
 import { checkSignal } from "./arguments.ts";

@@ -15,7 +15,7 @@ import type { NodeReport } from "../raft/driver/report.ts";
 import type { Formation } from "../raft/ports/storage.ts";
 import type { StateHash } from "../service/apply/state-hash.ts";
 import type { ClientRequest, ClientResponse } from "../service/ports/client-listener.ts";
-import type { MachineDefinition } from "../store/machine/definition.ts";
+import type { MachineDefinition } from "../service/typed-machine/definition.ts";
 import type { FormationRequest, FormationWait } from "../wire/formation-types.ts";
 import { isRestored } from "../wire/lineage.ts";
 import type { FormationDriver } from "./bootstrap/formation-driver.ts";

@@ -12,14 +12,8 @@ import { pathToFileURL } from "node:url";
 import { GraftError, invalidOption, isRecord, reasonOf } from "../errors.ts";
 import { PRIVATE_FILE } from "../platform/permissions.ts";
 import type { StateMachine, StateMachineFactory } from "../service/ports/state-machine.ts";
-import { isMachineDefinition, type MachineDefinition } from "../store/machine/definition.ts";
-import {
-  hasRunWithoutMachine,
-  MARKERS,
-  type MachineKind,
-  markedKind,
-  mayOpen,
-} from "../store/machine/folder-marker.ts";
+import { isMachineDefinition, type MachineDefinition } from "../service/typed-machine/definition.ts";
+import { hasRunWithoutMachine, MARKERS, type MachineKind, markedKind, mayOpen } from "../storage/folder-marker.ts";
 import { importModule } from "./import-module.ts";
 import { needsLoader, TYPESCRIPT_ADVICE } from "./typescript-module.ts";
 import { type HandlerWrapper, wrappedDefinition, wrappedMachine } from "./wrapped-handlers.ts";
@@ -97,7 +91,7 @@ async function typedFactory(
   definition: MachineDefinition,
   wrapper?: HandlerWrapper,
 ): Promise<LoadedMachine> {
-  const { TypedMachine } = await import("../store/machine/typed-machine.ts");
+  const { TypedMachine } = await import("../service/typed-machine/typed-machine.ts");
   const create = (): StateMachine => {
     try {
       return new TypedMachine(wrapper ? wrappedDefinition(definition, wrapper) : definition);

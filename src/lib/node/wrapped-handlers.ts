@@ -3,8 +3,8 @@
  * handlers. The lab also shows a handler its node's faulty clock, and puts the stack of its error into a test's output.
  */
 import type { StateMachine } from "../service/ports/state-machine.ts";
-import type { InputSchema, MachineDefinition } from "../store/machine/definition.ts";
-import type { CallKind } from "../store/machine/format.ts";
+import type { InputSchema, MachineDefinition } from "../service/typed-machine/definition.ts";
+import type { CallKind } from "../service/typed-machine/format.ts";
 
 /**
  * Must return or throw what `call` does. `handler` is the name of a typed command or query, also while the command's

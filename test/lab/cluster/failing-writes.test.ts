@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { FailingWrites } from "../../../src/lab/cluster/clients/failing-writes.ts";
 import { FaultySession } from "../../../src/lab/cluster/clients/faulty-session.ts";
-import { encodeCall } from "../../../src/lib/store/machine/format.ts";
+import { encodeCall } from "../../../src/lib/service/typed-machine/format.ts";
 
 test.each([
   ["execute", (session, command) => session.execute(command)],

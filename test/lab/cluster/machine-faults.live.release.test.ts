@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
 import { startCluster } from "../../../src/lab/cluster/cluster.ts";
-import { defineMachine } from "../../../src/lib/store/machine/definition.ts";
+import { defineMachine } from "../../../src/lib/service/typed-machine/definition.ts";
 import { STEADY, settledLeader, testFolder } from "../../support/live-cluster.ts";
 
 const ENTRY = new URL("../../../dist/index.js", import.meta.url).href;

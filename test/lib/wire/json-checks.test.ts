@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { LATEST_RELEASE } from "../../../scripts/releases.mjs";
 import { statusFrom } from "../../../src/lib/operations/operator/node-status.ts";
 import { traceFrom } from "../../../src/lib/operations/operator/trace.ts";
-import { decodeMachineResult } from "../../../src/lib/store/machine/format.ts";
+import { decodeMachineResult } from "../../../src/lib/service/typed-machine/format.ts";
 import { answerFrom } from "../../../src/lib/wire/members-messages.ts";
 import { type Exchange, fixturesOf } from "../../released/fixture-files.ts";
 

@@ -4,7 +4,7 @@ import { createTranslator, textsOf } from "../../../i18n/messages.ts";
 import { MACHINE_ZH } from "../../../i18n/zh/machine.ts";
 import { jsonOrUndefined } from "../../../lib/platform/json.ts";
 import { DEFAULT_NAMESPACE } from "../../../lib/service/ports/store.ts";
-import { isHandlerName, NAME_CHARACTERS_MAX, RESERVED_NAMES } from "../../../lib/store/machine/definition.ts";
+import { isHandlerName, NAME_CHARACTERS_MAX, RESERVED_NAMES } from "../../../lib/service/typed-machine/definition.ts";
 import { fileName, optionalFlag, parseOneOf, required } from "../../args/arguments.ts";
 import { clientFlags, type StoreTarget, targetOf } from "../../args/client-flags.ts";
 import { switchFlag, valueFlag } from "../../args/flags.ts";

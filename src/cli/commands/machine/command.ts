@@ -8,7 +8,7 @@ import { printableJsonText } from "../../../i18n/text-width.ts";
 import { connect } from "../../../lib/client/connect.ts";
 import type { Graft } from "../../../lib/client/graft.ts";
 import { codeOf } from "../../../lib/errors.ts";
-import type { MachineDefinition } from "../../../lib/store/machine/definition.ts";
+import type { MachineDefinition } from "../../../lib/service/typed-machine/definition.ts";
 import { storeOptions } from "../../args/client-flags.ts";
 import type { StoppableEnvironment } from "../../environment.ts";
 import { type ExitCode, reportFailure } from "../../framework/command.ts";

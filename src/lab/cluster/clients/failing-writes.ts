@@ -1,8 +1,8 @@
 /** The faults of `failNextWrite` that have not struck yet, and the writes that they can strike. */
 import { isKvFormat } from "../../../lib/service/ports/store.ts";
+import { decodeCall } from "../../../lib/service/typed-machine/format.ts";
 import { textOf } from "../../../lib/store/keys/bytes.ts";
 import { decodeCommand } from "../../../lib/store/keys/format.ts";
-import { decodeCall } from "../../../lib/store/machine/format.ts";
 import { extendedCommands } from "../../../lib/wire/store-codec.ts";
 
 export interface WriteFault {

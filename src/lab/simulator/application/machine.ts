@@ -1,8 +1,8 @@
 /** Runs a user's typed state machine on the nodes, with the virtual clock and randomness of the application. */
 
-import type { MachineDefinition } from "../../../lib/store/machine/definition.ts";
-import type { OutcomeRun } from "../../../lib/store/machine/outcomes.ts";
-import { TypedMachine } from "../../../lib/store/machine/typed-machine.ts";
+import type { MachineDefinition } from "../../../lib/service/typed-machine/definition.ts";
+import type { OutcomeRun } from "../../../lib/service/typed-machine/outcomes.ts";
+import { TypedMachine } from "../../../lib/service/typed-machine/typed-machine.ts";
 import type { RunRecord } from "./record.ts";
 import { ReplicaProcess } from "./replica.ts";
 

@@ -5,7 +5,7 @@ import type { Graft } from "../../../lib/client/graft.ts";
 import { checkedOptions, checkedSignal, checkedWhole, checkFunction } from "../../../lib/client/values/arguments.ts";
 import { invalidOption } from "../../../lib/errors.ts";
 import { WAIT_MS_MAX } from "../../../lib/raft/core/types.ts";
-import { isMachineDefinition, type MachineDefinition } from "../../../lib/store/machine/definition.ts";
+import { isMachineDefinition, type MachineDefinition } from "../../../lib/service/typed-machine/definition.ts";
 
 /** What the main function of a simulated process receives. */
 export interface ReplicaContext {

@@ -11,10 +11,10 @@
 import type { Graft } from "../../../lib/client/graft.ts";
 import { codeOf, isGraftError } from "../../../lib/errors.ts";
 import type { Index } from "../../../lib/raft/core/types.ts";
-import { Containers } from "../../../lib/store/machine/containers.ts";
-import { defineMachine } from "../../../lib/store/machine/definition.ts";
-import type { OutcomeRun } from "../../../lib/store/machine/outcomes.ts";
-import { TypedMachine } from "../../../lib/store/machine/typed-machine.ts";
+import { defineMachine } from "../../../lib/service/typed-machine/definition.ts";
+import type { OutcomeRun } from "../../../lib/service/typed-machine/outcomes.ts";
+import { Containers } from "../../../lib/service/typed-machine/state/containers.ts";
+import { TypedMachine } from "../../../lib/service/typed-machine/typed-machine.ts";
 import { times } from "../../workload/greedy/load-client.ts";
 import { LiveCounts } from "./live-counts.ts";
 import { Loops, type Workload, type WorkloadDeps } from "./workload.ts";

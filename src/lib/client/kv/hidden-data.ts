@@ -5,7 +5,7 @@
  *
  * Nothing here decides where data is written. It only decides whether an update is refused.
  */
-import { DEPTH_MAX, isPlain } from "../../store/machine/json.ts";
+import { DEPTH_MAX, isPlain } from "../../service/typed-machine/state/json.ts";
 
 /** A value, or something inside it. */
 export interface Part {

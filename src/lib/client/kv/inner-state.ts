@@ -2,7 +2,7 @@
  * Records what an object holds besides the parts that `partsOfField` lists, such as the time of a Date. The function of
  * an update may change such an object in place, and that change must not be taken for none.
  */
-import { DEPTH_MAX, isPlain } from "../../store/machine/json.ts";
+import { DEPTH_MAX, isPlain } from "../../service/typed-machine/state/json.ts";
 import type { Part } from "./hidden-data.ts";
 
 /** One text for each part, or null if some part may hold something that cannot be read, such as a private field. */

@@ -11,8 +11,8 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { invalidValue } from "../../errors.ts";
-import type { InputSchema } from "../../store/machine/definition.ts";
-import { canonicalOrAbsent, isPlain } from "../../store/machine/json.ts";
+import type { InputSchema } from "../../service/typed-machine/definition.ts";
+import { canonicalOrAbsent, isPlain } from "../../service/typed-machine/state/json.ts";
 import { type CheckedJson, checkedOrNull, schemaNames } from "../values/json-value.ts";
 import {
   ABSENT,

@@ -7,7 +7,7 @@ import { proxy, wrap } from "comlink";
 import nodeEndpoint from "comlink/dist/umd/node-adapter.js";
 import { causedError, GraftError } from "../../errors.ts";
 import type { BackupProgress } from "../../operations/backup/arguments.ts";
-import { isMachineDefinition } from "../../store/machine/definition.ts";
+import { isMachineDefinition } from "../../service/typed-machine/definition.ts";
 import { machineUrl } from "../state-machine-module.ts";
 import { thrownByWorker } from "../worker/error-transfer.ts";
 import { startWorker } from "../worker/start-worker.ts";

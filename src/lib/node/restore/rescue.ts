@@ -24,7 +24,11 @@ import { sameMember } from "../../raft/core/types.ts";
 import { latestChunks } from "../../raft/driver/snapshots/snapshot-manager.ts";
 import { CheckedStateMachine } from "../../service/apply/checked-state-machine.ts";
 import { Sessions } from "../../service/apply/sessions.ts";
+import { MachineStart } from "../../service/typed-machine/cluster/migration/machine-start.ts";
+import type { NamedStateMachine } from "../../service/typed-machine/command-names.ts";
+import { isMachineDefinition, type MachineDefinition } from "../../service/typed-machine/definition.ts";
 import type { FileSystem } from "../../storage/file-system.ts";
+import { mayOpen } from "../../storage/folder-marker.ts";
 import { takeLock } from "../../storage/open-storage.ts";
 import { type FolderContents, readFolder } from "../../storage/read-folder.ts";
 import {
@@ -34,11 +38,7 @@ import {
   unfinishedRescueName,
 } from "../../storage/restore-marker.ts";
 import { folderUnreadable, needingSpace, onDisk } from "../../storage/storage-errors.ts";
-import type { NamedStateMachine } from "../../store/machine/command-names.ts";
-import { isMachineDefinition, type MachineDefinition } from "../../store/machine/definition.ts";
-import { mayOpen } from "../../store/machine/folder-marker.ts";
 import { Store } from "../../store/store.ts";
-import { MachineStart } from "../../typed-machine/migration/machine-start.ts";
 import { must } from "../option-checks.ts";
 import { type LoadedMachine, loadMachine, machineUrl, wrongKind } from "../state-machine-module.ts";
 import { duringStep } from "./disk-failure.ts";

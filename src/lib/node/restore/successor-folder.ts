@@ -19,6 +19,7 @@ import {
 } from "../../raft/core/types.ts";
 import { COMMANDS_FILE } from "../../storage/commands-file.ts";
 import type { FileSystem } from "../../storage/file-system.ts";
+import { MARKERS, type MachineKind } from "../../storage/folder-marker.ts";
 import { FORMATION_FILE } from "../../storage/formation-file.ts";
 import { DEFAULT_SEGMENT_BYTES, firstSegment } from "../../storage/open-storage.ts";
 import { realFileSystem } from "../../storage/real-file-system.ts";
@@ -28,7 +29,6 @@ import { SNAPSHOT_NAME, SnapshotFiles } from "../../storage/snapshots.ts";
 import { onDisk } from "../../storage/storage-errors.ts";
 import { VERDICT_FILE } from "../../storage/verdict-file.ts";
 import { LEASE_TTL_MS_MAX } from "../../store/limits.ts";
-import { MARKERS, type MachineKind } from "../../store/machine/folder-marker.ts";
 import { successorId } from "../../wire/lineage.ts";
 import { isWhole, must } from "../option-checks.ts";
 import { firstPosition, type LeaseSummary, leaseSummary, type OldState, successorData } from "./successor-state.ts";

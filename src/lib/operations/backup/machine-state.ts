@@ -7,7 +7,7 @@ import { codeOf } from "../../errors.ts";
 import type { InputSource } from "../../platform/input.ts";
 import type { Index } from "../../raft/core/types.ts";
 import { SectionReader } from "../../service/apply/snapshot-sections.ts";
-import { SNAPSHOT_START, SnapshotParser } from "../../store/machine/snapshot.ts";
+import { SNAPSHOT_START, SnapshotParser } from "../../service/typed-machine/snapshot.ts";
 import { type ProgressOptions, withProgress } from "./arguments.ts";
 import { type BackupOptions, overChannel, readFromCluster } from "./backup.ts";
 import type { BackupHeader } from "./backup-header.ts";

@@ -4,8 +4,9 @@
  * The state is never built. Only the text is kept, and outside the heap, so a command can print a state that would
  * not fit into its heap.
  */
-import type { Json } from "../../store/machine/json.ts";
-import { malformedState, type TripleSink } from "../../store/machine/snapshot.ts";
+
+import { malformedState, type TripleSink } from "../../service/typed-machine/snapshot.ts";
+import type { Json } from "../../service/typed-machine/state/json.ts";
 
 export type SelectedPart =
   /** The pieces of the text in UTF-8. No character is split. */

@@ -9,12 +9,12 @@ import { optionalOptions } from "../../platform/optional-options.ts";
 import { checkOptionNames } from "../../platform/unknown-options.ts";
 import { configurationOfVoters, type NodeId } from "../../raft/core/types.ts";
 import { isFolderLocked } from "../../storage/folder-lock.ts";
+import type { MachineKind } from "../../storage/folder-marker.ts";
 import { type FolderContents, readFolder } from "../../storage/read-folder.ts";
 import { realFileSystem } from "../../storage/real-file-system.ts";
 import { isSegmentName } from "../../storage/segment-file.ts";
 import { SNAPSHOT_NAME } from "../../storage/snapshots.ts";
 import { folderUnreadable } from "../../storage/storage-errors.ts";
-import type { MachineKind } from "../../store/machine/folder-marker.ts";
 import {
   checkPath,
   checkProgressOptions,

@@ -1,6 +1,6 @@
 /**
  * All that the driver knows of a typed state machine. Only the leader runs a typed command, and the log holds its
- * *outcome*: the result, and the change of the state. `src/lib/typed-machine` does that work behind these interfaces.
+ * *outcome*: the result, and the change of the state. `src/lib/service/typed-machine/cluster` does that work behind these interfaces.
  * Raft needs none of it, so a reader of the driver may take each of them to be absent.
  */
 import type { Proposal } from "../../raft/core/event.ts";

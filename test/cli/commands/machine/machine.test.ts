@@ -2,8 +2,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { Json } from "../../../../src/lib/store/machine/json.ts";
-import { writeSnapshot } from "../../../../src/lib/store/machine/snapshot.ts";
+import { writeSnapshot } from "../../../../src/lib/service/typed-machine/snapshot.ts";
+import type { Json } from "../../../../src/lib/service/typed-machine/state/json.ts";
 import { backupOf, busyReplica } from "../../../lib/node/restore/old-cluster.ts";
 import { testFolder } from "../../../support/live-cluster.ts";
 import { runMachine } from "./run-machine.ts";

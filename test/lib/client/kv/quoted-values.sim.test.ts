@@ -2,7 +2,7 @@
 import { inspect } from "node:util";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { z } from "zod";
-import type { InputSchema } from "../../../../src/lib/store/machine/definition.ts";
+import type { InputSchema } from "../../../../src/lib/service/typed-machine/definition.ts";
 import { present, simulated } from "../simulated.ts";
 
 const failing = (messageOf: (value: string) => string): InputSchema => ({

@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 import { z } from "zod";
 import { StoredFields } from "../../../../src/lib/client/kv/stored-fields.ts";
 import { checkedInput, checkedOrNull } from "../../../../src/lib/client/values/json-value.ts";
-import type { InputSchema } from "../../../../src/lib/store/machine/definition.ts";
+import type { InputSchema } from "../../../../src/lib/service/typed-machine/definition.ts";
 import { repeats } from "../../../support/repeats.ts";
 import { SEED } from "../../../support/seed.ts";
 

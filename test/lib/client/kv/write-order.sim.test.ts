@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { Graft } from "../../../../src/lib/client/graft.ts";
 import type { Kv } from "../../../../src/lib/client/kv/kv.ts";
-import type { InputSchema } from "../../../../src/lib/store/machine/definition.ts";
+import type { InputSchema } from "../../../../src/lib/service/typed-machine/definition.ts";
 import { type Simulation, simulated, TTL_MS } from "../simulated.ts";
 
 /** The value is the time that its check takes. A negative one fails. */

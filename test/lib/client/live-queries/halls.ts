@@ -1,8 +1,8 @@
 /** A simulated cluster with a typed state machine whose queries are counted, and cost the leader time. */
 import { expect } from "vitest";
 import { COST_MS } from "../../../../src/lab/simulator/environment/host.ts";
-import { defineMachine } from "../../../../src/lib/store/machine/definition.ts";
-import { TypedMachine } from "../../../../src/lib/store/machine/typed-machine.ts";
+import { defineMachine } from "../../../../src/lib/service/typed-machine/definition.ts";
+import { TypedMachine } from "../../../../src/lib/service/typed-machine/typed-machine.ts";
 import { Simulation } from "../simulated.ts";
 
 const hallsOn = (node: string, onQuery: () => void) => {

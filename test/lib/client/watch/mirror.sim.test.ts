@@ -3,7 +3,7 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { newLine } from "../../../../src/lab/simulator/environment/line.ts";
 import { HOLD_MS } from "../../../../src/lib/client/calls/store-access.ts";
 import type { JsonBatch } from "../../../../src/lib/client/kv/json-kv.ts";
-import type { InputSchema } from "../../../../src/lib/store/machine/definition.ts";
+import type { InputSchema } from "../../../../src/lib/service/typed-machine/definition.ts";
 import { deferred, type Simulation, simulated } from "../simulated.ts";
 
 const textsOf = (map: ReadonlyMap<string, { string(): string }>) =>

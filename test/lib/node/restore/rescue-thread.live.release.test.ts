@@ -7,7 +7,7 @@ import { type GraftError, rescue, startNode } from "../../../../src/index.ts";
 import { startBroker } from "../../../../src/lab/broker/server.ts";
 import { withLastRefusal } from "../../../support/last-refusal.ts";
 import { testFolder } from "../../../support/live-cluster.ts";
-import { type Call, writeOldFolders } from "../../store/machine/old-entries.ts";
+import { type Call, writeOldFolders } from "../../service/typed-machine/old-entries.ts";
 import definition from "./stack-machine.mjs";
 
 const MODULE = fileURLToPath(new URL("stack-machine.mjs", import.meta.url));

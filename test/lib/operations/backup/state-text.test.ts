@@ -2,8 +2,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { StateText } from "../../../../src/lib/operations/backup/state-text.ts";
-import { canonicalJson, type Json } from "../../../../src/lib/store/machine/json.ts";
-import { SnapshotParser, writeSnapshot } from "../../../../src/lib/store/machine/snapshot.ts";
+import { SnapshotParser, writeSnapshot } from "../../../../src/lib/service/typed-machine/snapshot.ts";
+import { canonicalJson, type Json } from "../../../../src/lib/service/typed-machine/state/json.ts";
 import { SEED } from "../../../support/seed.ts";
 
 function textOf(state: Json, keys: readonly string[], indent = ""): string | number {

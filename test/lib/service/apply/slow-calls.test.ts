@@ -1,9 +1,9 @@
 /** The warning about a call of the application's state machine that outlasts the shortest election timeout. */
 import { expect, test, vi } from "vitest";
 import { lastPosition } from "../../../../src/lib/raft/core/log.ts";
-import { defineMachine } from "../../../../src/lib/store/machine/definition.ts";
-import { encodeCall } from "../../../../src/lib/store/machine/format.ts";
-import { TypedMachine } from "../../../../src/lib/store/machine/typed-machine.ts";
+import { defineMachine } from "../../../../src/lib/service/typed-machine/definition.ts";
+import { encodeCall } from "../../../../src/lib/service/typed-machine/format.ts";
+import { TypedMachine } from "../../../../src/lib/service/typed-machine/typed-machine.ts";
 import { type Rig, type RigOptions, readyLeader, TIMING, utf8 } from "../../raft/driver/rig.ts";
 
 const { electionTimeoutMinMs } = TIMING;

@@ -9,7 +9,7 @@ import type { SnapshotStore } from "../../../raft/ports/snapshots.ts";
 import { CheckedStateMachine, type SnapshotStream } from "../../../service/apply/checked-state-machine.ts";
 import type { StatePart } from "../../../service/ports/divergence.ts";
 import { hasReplicatedState } from "../../../service/ports/typed-machine.ts";
-import type { NamedStateMachine } from "../../../store/machine/command-names.ts";
+import type { NamedStateMachine } from "../../../service/typed-machine/command-names.ts";
 import type { Store } from "../../../store/store.ts";
 
 export interface ComparedState {

@@ -1,9 +1,9 @@
 /** Tests how soon and how often members compare their states, under each kind of load. */
 import { beforeEach, describe, expect, test, vi } from "vitest";
+import { defineMachine } from "../../../../../src/lib/service/typed-machine/definition.ts";
+import { TypedMachine } from "../../../../../src/lib/service/typed-machine/typed-machine.ts";
 import { byteStringOf } from "../../../../../src/lib/store/keys/bytes.ts";
 import { encodeCommand } from "../../../../../src/lib/store/keys/format.ts";
-import { defineMachine } from "../../../../../src/lib/store/machine/definition.ts";
-import { TypedMachine } from "../../../../../src/lib/store/machine/typed-machine.ts";
 import { Replicas } from "./replicas.ts";
 
 const SWEEP = '{"command":"sweep"}';

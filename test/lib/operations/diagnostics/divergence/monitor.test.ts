@@ -7,12 +7,12 @@ import {
 import { encodeOutcomeEnvelope, encodePartEnvelope } from "../../../../../src/lib/service/apply/envelope.ts";
 import type { DigestReport } from "../../../../../src/lib/service/ports/divergence.ts";
 import type { StateMachine } from "../../../../../src/lib/service/ports/state-machine.ts";
+import { defineMachine } from "../../../../../src/lib/service/typed-machine/definition.ts";
+import { TypedMachine } from "../../../../../src/lib/service/typed-machine/typed-machine.ts";
 import { byteStringOf } from "../../../../../src/lib/store/keys/bytes.ts";
 import { encodeCommand } from "../../../../../src/lib/store/keys/format.ts";
-import { defineMachine } from "../../../../../src/lib/store/machine/definition.ts";
-import { TypedMachine } from "../../../../../src/lib/store/machine/typed-machine.ts";
 import { decodeDigestReport, encodeDigestReport } from "../../../../../src/lib/wire/digest-report.ts";
-import { entriesOf } from "../../../store/machine/logged-outcomes.ts";
+import { entriesOf } from "../../../service/typed-machine/logged-outcomes.ts";
 import { Replicas } from "./replicas.ts";
 
 /**
