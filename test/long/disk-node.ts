@@ -16,6 +16,7 @@ import { latestChunks } from "../../src/lib/raft/driver/snapshots/snapshot-manag
 import type { Transport } from "../../src/lib/raft/ports/transport.ts";
 import { Sessions } from "../../src/lib/service/apply/sessions.ts";
 import type { ClientListener } from "../../src/lib/service/ports/client-listener.ts";
+import { serviceFor } from "../../src/lib/service/service.ts";
 import { openStorage } from "../../src/lib/storage/open-storage.ts";
 import { realFileSystem } from "../../src/lib/storage/real-file-system.ts";
 import { Store } from "../../src/lib/store/store.ts";
@@ -52,23 +53,31 @@ const stateMachine = new Sessions(machine, new Store());
 // compact its log.
 const snapshot = storage.snapshots.latest;
 if (snapshot !== null) await stateMachine.restore(latestChunks(storage.snapshots));
-const driver = new Driver({
-  state: initialState({
-    self,
-    configuration: configurationOfVoters([self], 0, FEATURE_LEVEL_MAX),
-    hardState,
-    timing,
-    seed: 1,
-    base,
-    snapshot,
-    entries,
-  }),
-  identity: { clusterName: "c", clusterId: "c-id", nodeId: "n1", incarnation: self.incarnation },
-  storage,
+const state = initialState({
+  self,
+  configuration: configurationOfVoters([self], 0, FEATURE_LEVEL_MAX),
+  hardState,
+  timing,
+  seed: 1,
+  base,
+  snapshot,
+  entries,
+});
+const service = serviceFor({
+  state,
+  clusterId: "c-id",
+  clock: realClock,
+  log: quiet,
   listener,
-  stateMachine,
+  sessions: stateMachine,
   randomHex: () => randomBytes(16).toString("hex"),
   coordinator: idleCoordinator,
+});
+const driver = new Driver({
+  ...service,
+  state,
+  identity: { clusterName: "c", clusterId: "c-id", nodeId: "n1", incarnation: self.incarnation },
+  storage,
   snapshotEvery: Number.POSITIVE_INFINITY,
   transport: nobody,
   clock: realClock,
@@ -92,7 +101,7 @@ function propose(count: number, bytes: number): void {
   for (let i = 0; i < count; i++) {
     const text = `${run}-${i}`.padEnd(bytes, ".");
     const command = new TextEncoder().encode(text);
-    driver.request({ type: "propose", clientId: 0, sequence: 0, command }, (response) => {
+    driver.application.request({ type: "propose", clientId: 0, sequence: 0, command }, (response) => {
       if (response.type === "ok") print({ type: "acknowledged", text: text.replaceAll(".", "") });
       else if (response.type === "error")
         print({ type: "refused", code: response.code, mayHaveExecuted: response.mayHaveExecuted });

@@ -11,20 +11,50 @@ const LAYERS = [
   "node",
   "operations",
   "client",
-  "typed-machine",
   "storage",
+  "service",
   "store",
   "nats",
   "wire",
-  "platform",
+  "service/ports",
   "raft",
+  "platform",
   "limit-errors.ts",
   "errors.ts",
   "given-value.ts",
   "thrown-value.ts",
 ];
 
-const layerOf = (path: string) => LAYERS.indexOf(path.split("/")[2] ?? "");
+/** Returns the place in `layers` of the longest one that holds `path`, or -1. */
+function layerIn(layers: readonly string[], folder: string, path: string): number {
+  const holding = layers.filter((layer) => within(`${path}/`, `${folder}${layer}/`));
+  return layers.indexOf(holding.sort((one, other) => other.length - one.length)[0]);
+}
+
+const layerOf = (path: string) => layerIn(LAYERS, "src/lib/", path);
+
+const SERVICE = "src/lib/service/";
+const SERVICE_LAYERS = [
+  "service.ts",
+  "admission.ts",
+  "typed-machine/cluster",
+  "requests",
+  "memory",
+  "apply",
+  "typed-machine",
+  "typed-machine/state",
+  "ports",
+];
+
+const serviceLayerOf = (path: string) => layerIn(SERVICE_LAYERS, SERVICE, path);
+
+/** The only files of the service that a client may load. */
+const SHARED_WITH_CLIENTS = [
+  "ports/",
+  "typed-machine/definition.ts",
+  "typed-machine/format.ts",
+  "typed-machine/state/json.ts",
+];
 
 const LAB_LAYERS = [
   "index.ts",
@@ -116,15 +146,11 @@ const DRIVER_LAYERS = [
   "members-report.ts",
   "handovers",
   "driver-deps.ts",
-  "requests",
-  "memory",
   "disk-space.ts",
   "leadership-offers.ts",
   "persist.ts",
   "snapshots",
-  "apply",
   "driver-errors.ts",
-  "quiet-periods.ts",
 ];
 
 const driverLayerOf = (path: string) => DRIVER_LAYERS.indexOf(path.split("/")[4] ?? "");
@@ -132,6 +158,8 @@ const driverLayerOf = (path: string) => DRIVER_LAYERS.indexOf(path.split("/")[4]
 /** The work of a claim receives a fenced `Kv`, so this file names that type. */
 const isClientException = (from: string, to: string) =>
   from === `${CLIENT}claims/work.ts` && to === `${CLIENT}kv/kv.ts`;
+
+const isSharedWithClients = (path: string) => within(path, ...SHARED_WITH_CLIENTS.map((name) => SERVICE + name));
 
 /** Each rule returns true if `from` must not import the file `to`. */
 const FILE_RULES: Record<string, (from: string, to: string) => boolean> = {
@@ -155,11 +183,14 @@ const FILE_RULES: Record<string, (from: string, to: string) => boolean> = {
     within(from, "src/cli/") && within(to, "src/cli/") && cliLayerOf(to) < cliLayerOf(from),
   "a command imports no other command": importsOtherCommand,
   "the core imports nothing": (from, to) => within(from, ...lib("raft/core/")) && !within(to, ...lib("raft/core/")),
-  "ports import only the core": (from, to) =>
-    within(from, ...lib("raft/ports/")) && !within(to, ...lib("raft/ports/", "raft/core/", "errors.ts")),
+  "ports import only the core and the platform": (from, to) =>
+    within(from, ...lib("raft/ports/")) && !within(to, ...lib("raft/ports/", "raft/core/", "platform/", "errors.ts")),
   "a client loads nothing of a node": (from, to) =>
-    within(from, ...lib("client/", "store/keys/", "store/machine/")) &&
-    within(to, ...lib("raft/driver/", "storage/", "typed-machine/")),
+    (within(from, ...lib("client/", "store/keys/")) || isSharedWithClients(from)) &&
+    within(to, ...lib("raft/driver/", "storage/", "service/")) &&
+    !isSharedWithClients(to),
+  "a folder of the service imports only the folders below it": (from, to) =>
+    within(from, SERVICE) && within(to, SERVICE) && serviceLayerOf(to) < serviceLayerOf(from),
   "a folder of the driver imports only the folders below it": (from, to) =>
     within(from, DRIVER) && within(to, DRIVER) && driverLayerOf(to) < driverLayerOf(from),
   "a folder of the client imports only the folders below it": (from, to) =>
@@ -229,9 +260,10 @@ describe("the source", () => {
     expect(violations(sources)).toEqual([]);
   });
 
-  test("has no folder in src/lib, its client or its driver that is missing from the lists of layers", () => {
+  test("has no folder in src/lib, its client, its service or its driver that is missing from the lists of layers", () => {
     expect(sources.filter(({ path }) => within(path, "src/lib/") && layerOf(path) < 0)).toEqual([]);
     expect(sources.filter(({ path }) => within(path, CLIENT) && clientLayerOf(path) < 0)).toEqual([]);
+    expect(sources.filter(({ path }) => within(path, SERVICE) && serviceLayerOf(path) < 0)).toEqual([]);
     expect(sources.filter(({ path }) => within(path, DRIVER) && driverLayerOf(path) < 0)).toEqual([]);
   });
 
@@ -244,6 +276,12 @@ describe("the source", () => {
   test("has no folder in src/cli that is missing from the list of layers", () => {
     const paths = sources.map(({ path }) => path);
     expect(paths.filter((path) => within(path, "src/cli/") && cliLayerOf(path) < 0)).toEqual([]);
+  });
+
+  test("of raft names nothing of the service, apart from the formats of the feature levels", () => {
+    const service = /\b(sessions?|namespaces?|admission|coordinator|typed|the service|built-in store)\b/i;
+    const raft = sources.filter(({ path }) => within(path, "src/lib/raft/") && !path.endsWith("/feature-level.ts"));
+    expect(raft.filter(({ text }) => service.test(text)).map(({ path }) => path)).toEqual([]);
   });
 
   test("has no import cycle", () => {
@@ -278,13 +316,16 @@ describe("the import checks", () => {
     ["src/cli/commands/lock/x.ts", 'import "../schedule/names.ts";', "no other command"],
     ["src/cli/commands/x.ts", 'import "./dashboard.ts";', "no other command"],
     ["src/i18n/x.ts", 'import "../lab/y.ts";', "messages import neither"],
-    ["src/lib/raft/core/x.ts", 'import type { X } from "../ports/clock.ts";', "imports nothing"],
+    ["src/lib/raft/core/x.ts", 'import type { X } from "../ports/storage.ts";', "imports nothing"],
     ["src/lib/raft/core/x.ts", 'import { randomInt } from "node:crypto";', "no platform"],
     ["src/lib/raft/ports/x.ts", 'export * from "../driver/inbox.ts";', "ports import only"],
     ["src/lib/raft/driver/x.ts", 'import {\n  x,\n} from "../../wire/codec.ts";', "only the folders below"],
-    ["src/lib/raft/driver/x.ts", 'import "../../typed-machine/command-gate.ts";', "a folder of the library"],
-    ["src/lib/service/apply/x.ts", 'import "../requests/admission.ts";', "a folder of the driver"],
-    ["src/lib/client/connect.ts", 'import "../typed-machine/driver-port.ts";', "a client loads nothing"],
+    ["src/lib/raft/driver/x.ts", 'import "../../service/ports/store.ts";', "a folder of the library"],
+    ["src/lib/raft/driver/snapshots/x.ts", 'import "../persist.ts";', "a folder of the driver"],
+    ["src/lib/service/apply/x.ts", 'import "../typed-machine/cluster/command-gate.ts";', "a folder of the service"],
+    ["src/lib/store/x.ts", 'import "../service/apply/sessions.ts";', "a folder of the library"],
+    ["src/lib/platform/x.ts", 'import "../raft/core/types.ts";', "a folder of the library"],
+    ["src/lib/client/connect.ts", 'import "../service/typed-machine/typed-machine.ts";', "a client loads nothing"],
     ["src/lib/store/x.ts", 'import "../client/graft.ts";', "only the folders below"],
     ["src/lib/client/watch/x.ts", 'import "../claims/claim.ts";', "a folder of the client"],
     ["src/lib/client/claims/x.ts", 'import type { Kv } from "../kv/kv.ts";', "a folder of the client"],

@@ -21,7 +21,6 @@ import { BATCH_BYTES_MAX } from "../raft/core/replication.ts";
 import { configurationIn, initialState, type ServerState } from "../raft/core/state.ts";
 import { type Configuration, type Member, sameMember } from "../raft/core/types.ts";
 import { Driver } from "../raft/driver/driver.ts";
-import type { DriverDeps } from "../raft/driver/driver-deps.ts";
 import { SNAPSHOT_CHUNK_BYTES } from "../raft/driver/snapshots/snapshot-manager.ts";
 import type { MembersHost } from "../raft/ports/members.ts";
 import type { Formation } from "../raft/ports/storage.ts";
@@ -29,9 +28,11 @@ import { ALL_HINTS } from "../raft/ports/transport.ts";
 import { ENVELOPE_BYTES_MAX } from "../service/admission.ts";
 import type { AppliedBlock } from "../service/ports/applied.ts";
 import type { ClientListener } from "../service/ports/client-listener.ts";
+import { type Service, serviceFor } from "../service/service.ts";
 import { MachineStart } from "../service/typed-machine/cluster/migration/machine-start.ts";
-import { DriverPort } from "../service/typed-machine/cluster/typed-service.ts";
+import type { TypedOptions } from "../service/typed-machine/cluster/typed-parts.ts";
 import { isRejection } from "../service/typed-machine/format.ts";
+import { typedMachineOf } from "../service/typed-machine/recognition.ts";
 import { descentOf } from "../wire/lineage.ts";
 import type { NodeEnvironment, NodeOptions, NodeSizes } from "./environment.ts";
 import type { NodeInspector } from "./inspector.ts";
@@ -68,7 +69,7 @@ export interface NodeParts extends NodeResources {
 export function assembleDriver(
   node: NodeParts,
   { clusterId, configuration }: Formation,
-): { driver: Driver; tracing: Tracing } {
+): { driver: Driver<Service>; tracing: Tracing } {
   const { clusterName, snapshotEvery, sizes = {}, hints = ALL_HINTS, log, observer } = node.options;
   const { environment } = node;
   const { openMemoryMeter } = environment;
@@ -106,7 +107,42 @@ export function assembleDriver(
   node.inspector.rivals = rivals;
   answerRollCalls({ link: node.link, clusterName, clusterId, rivals });
   const { firstTerm } = descentOf(clusterId);
+  const typed = typedMachineOf(node.own);
+  const service = serviceFor({
+    state,
+    clusterId,
+    clock: environment.clock,
+    log,
+    randomHex,
+    listener: openListener(node, clusterId, rivals),
+    sessions: node.machine,
+    typed: typedOptionsOf(node),
+    onHandlerTime: (handler, tookMs) => node.inspector.cpuWaits.noteHandler(handler, tookMs),
+    coordinator: (host) => {
+      coordinator = new StoreCoordinator({
+        host,
+        clusterName,
+        store: node.store,
+        // Only a typed state machine shows its state. Any other may change with each entry.
+        machineState: () => typed?.state ?? host.appliedIndex(),
+        link: node.link,
+        clock: environment.clock,
+        randomHex,
+        log,
+        storedIndex: lastPosition(state.log).index,
+      });
+      node.inspector.coordinator = coordinator;
+      return coordinator;
+    },
+    memory: openMemoryMeter && {
+      openMeter: (onCollection, logger) => openMemoryMeter(onCollection, logger, node.options.memoryLimitBytes),
+      store: node.store,
+    },
+    onBlock: appliedPublisher(node, clusterId),
+    applyObserver: divergenceMonitor(node, clusterId, state, bus),
+  });
   const driver = new Driver({
+    ...service,
     state,
     identity: { clusterName, clusterId, nodeId, incarnation },
     storage: node.storage,
@@ -121,32 +157,8 @@ export function assembleDriver(
       clock: environment.clock,
       log: warningsOf(node.options),
     }),
-    listener: openService(node, clusterId, rivals),
-    stateMachine: node.machine,
-    typedMachine: typedMachineOf(node),
-    onHandlerTime: (handler, tookMs) => node.inspector.cpuWaits.noteHandler(handler, tookMs),
-    coordinator: (host) => {
-      coordinator = new StoreCoordinator({
-        host,
-        clusterName,
-        store: node.store,
-        // Only a typed state machine shows its state. Any other may change with each entry.
-        machineState: () => node.own?.commandNames?.state ?? host.appliedIndex(),
-        link: node.link,
-        clock: environment.clock,
-        randomHex,
-        log,
-        storedIndex: lastPosition(state.log).index,
-      });
-      node.inspector.coordinator = coordinator;
-      return coordinator;
-    },
-    memory: openMemoryMeter && {
-      openMeter: (onCollection, logger) => openMemoryMeter(onCollection, logger, node.options.memoryLimitBytes),
-      store: node.store,
-    },
     tracer: environment.createTracer?.(viewer) ?? tracing,
-    afterDrain: (nowMs, isDiskFull) => {
+    afterBatch: (nowMs, isDiskFull) => {
       slowness.poll(nowMs, isDiskFull);
       diskLag.poll(nowMs);
       node.inspector.delays?.poll(nowMs);
@@ -154,31 +166,29 @@ export function assembleDriver(
     snapshotEvery,
     ...(sizes.chunkBytes === undefined ? {} : { chunkBytesMax: sizes.chunkBytes }),
     clock: environment.clock,
-    randomHex,
     log,
     observer,
     recorder: recorderOf(node.options, environment, state),
     leaderChanges:
       recorderDeps &&
       ((conditions) => new LeaderChangeRecorder({ ...recorderDeps, firstTerm }, state, environment.clock, conditions)),
-    onBlock: appliedPublisher(node, clusterId),
     onSnapshotInstalled: environment.onSnapshotInstalled,
-    applyObserver: divergenceMonitor(node, clusterId, state, bus),
   });
-  node.inspector.running = { state, report: () => driver.report(), memory: () => driver.memory };
-  node.inspector.typedMachine = node.own?.commandNames ?? null;
+  node.inspector.running = { state, report: () => driver.report(), memory: () => driver.application.memory };
+  node.inspector.typedMachine = typed;
   environment.onReplica?.({
     state: comparedState(node.store, node.own, node.storage.snapshots),
-    index: () => driver.stateIndex,
+    index: () => driver.application.stateIndex,
   });
   return { driver, tracing };
 }
 
-function typedMachineOf({ own, options, environment }: NodeParts): DriverDeps["typedMachine"] {
-  const names = own?.commandNames;
+function typedOptionsOf({ own, options, environment, storage }: NodeParts): TypedOptions | undefined {
+  const machine = typedMachineOf(own);
+  if (machine === null) return undefined;
   const { announcedByAll } = environment;
   const hasRunWithoutMachine = options.hasAlwaysHadMachine === false;
-  return names && ((host) => new DriverPort({ ...host, names, announcedByAll, hasRunWithoutMachine }));
+  return { machine, commandsFile: storage.commandsFile, announcedByAll, hasRunWithoutMachine };
 }
 
 function isFoundedWithMachine({ options, storage, self }: NodeParts, { voters }: Configuration): boolean {
@@ -194,8 +204,8 @@ function stateOf(node: NodeParts, first: Configuration): ServerState {
   const configuration = snapshot?.configuration ?? first;
   const seed = node.environment.randomSeed();
   const recovered = { configuration, hardState, base, snapshot, entries, isNew: node.isNew };
-  const names = node.own?.commandNames;
-  const commands = names === undefined ? {} : { commands: names.announcement };
+  const typed = typedMachineOf(node.own);
+  const commands = typed === null ? {} : { commands: typed.announcement };
   const request = { timing, priority, ...(preferences && { preferences: { ...preferences, ...commands } }) };
   const state = initialState({ self: node.self, seed, ...request, ...recovered, ...coreSizes(sizes) });
   node.environment.onState?.(state);
@@ -221,7 +231,7 @@ function divergenceMonitor(
     configuration: () => configurationIn(state),
     state: comparedState(node.store, node.own, node.storage.snapshots),
     // A typed rejection quotes an exception, whose wording depends on the version of Node.js.
-    isRejection: node.own?.commandNames && isRejection,
+    isRejection: typedMachineOf(node.own) === null ? undefined : isRejection,
     bus,
     keys: node.keys,
     clock: node.environment.clock,
@@ -262,7 +272,7 @@ function leaderChangeDeps(
 }
 
 /** Opens the client listener, together with the NATS micro service and the listener for member administration. */
-function openService(node: NodeParts, clusterId: string, rivals: Rivals): ClientListener {
+function openListener(node: NodeParts, clusterId: string, rivals: Rivals): ClientListener {
   const { clusterName, nodeId } = node.options;
   const { clock, serviceVersion: version } = node.environment;
   const log = warningsOf(node.options);

@@ -15,10 +15,11 @@ import type { ComparedReplica } from "../operations/diagnostics/divergence/compa
 import type { WhyUpdate } from "../operations/diagnostics/leader-change/history.ts";
 import type { Observation } from "../operations/diagnostics/leader-change/observation.ts";
 import type { Tracing } from "../operations/diagnostics/trace/tracing.ts";
-import type { StepTracer, Viewer } from "../operations/diagnostics/trace/views.ts";
+import type { Viewer } from "../operations/diagnostics/trace/views.ts";
 import type { Clock, WallClock } from "../platform/clock.ts";
 import type { Logger } from "../platform/log.ts";
 import { openMemoryMeter } from "../platform/memory-meter.ts";
+import type { OpenMemoryMeter } from "../platform/memory-reading.ts";
 import { realClock } from "../platform/real-clock.ts";
 import type { ThreadMeter } from "../platform/thread-meter.ts";
 import { openThreadMeter } from "../platform/thread-meter.ts";
@@ -26,9 +27,9 @@ import { VERSION } from "../platform/version.ts";
 import type { ServerState } from "../raft/core/state.ts";
 import type { Preferences, Timing } from "../raft/core/types.ts";
 import type { DriverObserver } from "../raft/driver/driver-deps.ts";
-import type { Storage } from "../raft/ports/storage.ts";
+import type { StepTracer } from "../raft/ports/step-recorder.ts";
 import type { HintSources } from "../raft/ports/transport.ts";
-import type { OpenMemoryMeter } from "../service/ports/memory.ts";
+import type { NodeStorage } from "../service/ports/commands-file.ts";
 import type { StateMachineFactory } from "../service/ports/state-machine.ts";
 import type { FileSystem } from "../storage/file-system.ts";
 import { realFileSystem } from "../storage/real-file-system.ts";
@@ -49,7 +50,7 @@ export interface NodeEnvironment {
   /** Returns 32 random bits. */
   randomSeed(): number;
   /** Receives the storage once it is open, and returns the storage that the node uses in its place. */
-  watchStorage?(storage: Storage): Storage;
+  watchStorage?(storage: NodeStorage): NodeStorage;
   /** Creates the built-in store. The simulator observes it through a subclass. */
   createStore?(): Store;
   /** The version that the node reports as a NATS micro service. Without a version, the service is not started. */

@@ -34,7 +34,7 @@ import { configurationIn, type ServerState } from "../raft/core/state.ts";
 import { type NodeId, sameMember } from "../raft/core/types.ts";
 import type { NodeReport } from "../raft/driver/report.ts";
 import type { MemoryUsage } from "../service/ports/memory.ts";
-import type { CommandNames } from "../service/typed-machine/command-names.ts";
+import type { TypedMachine } from "../service/typed-machine/typed-machine.ts";
 import type { StoreState } from "../store/state.ts";
 import type { Store } from "../store/store.ts";
 import type { FormationWait } from "../wire/formation-types.ts";
@@ -76,7 +76,7 @@ export class NodeInspector {
     "load" | "commandWaitMs" | "readWaitMs" | "useOfLease" | "expectedClusters"
   > | null = null;
   rivals: Pick<Rivals, "current"> | null = null;
-  typedMachine: CommandNames | null = null;
+  typedMachine: TypedMachine | null = null;
   moduleHash: string | null = null;
   delays: DelayMonitor | null = null;
   diskLag: DiskLagMonitor | null = null;
@@ -211,7 +211,7 @@ export function whyNotReady(
 
 const applyLagOf = (state: ServerState): number => knownCommitIndex(state) - state.appliedIndex;
 
-function machineStatusOf(machine: CommandNames, { log }: ServerState): MachineStatus {
+function machineStatusOf(machine: TypedMachine, { log }: ServerState): MachineStatus {
   if (!machine.hasOutcomes) return { logs: machine.hasCommands ? "commands" : "nothing", bytes: null };
   return { logs: log.base.index < machine.commandsEndIndex ? "commands" : "outcomes", bytes: machine.stateBytes };
 }
@@ -250,7 +250,7 @@ function ownAlarms({ id, diskFull }: NodeReport, { count, fullest, refusedSubjec
 }
 
 /** The advice names the larger of the store and the typed state machine. */
-function memoryAlarms({ memoryAlarm: node, namespaces }: Store, machine: CommandNames | null): Alarm[] {
+function memoryAlarms({ memoryAlarm: node, namespaces }: Store, machine: TypedMachine | null): Alarm[] {
   if (node === null) return [];
   const storeBytes = namespaces.all().reduce((sum, { state }) => sum + state.bytes, 0);
   const machineBytes = machine?.stateBytes ?? 0;

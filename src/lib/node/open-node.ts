@@ -28,7 +28,9 @@ import {
 import type { Driver } from "../raft/driver/driver.ts";
 import { supervised, withErrorCode } from "../raft/driver/driver-errors.ts";
 import type { MembersHost } from "../raft/ports/members.ts";
-import type { Formation, Identity, Storage } from "../raft/ports/storage.ts";
+import type { Formation, Identity } from "../raft/ports/storage.ts";
+import type { NodeStorage } from "../service/ports/commands-file.ts";
+import type { Service } from "../service/service.ts";
 import { type FormationFile, openFormationFile } from "../storage/formation-file.ts";
 import { type FolderVerdict, writeVerdict } from "../storage/verdict-file.ts";
 import type { FormationRequest } from "../wire/formation-types.ts";
@@ -43,7 +45,7 @@ import { NodeInspector } from "./inspector.ts";
 import { type NodeResources, openResources, warningsOf } from "./resources.ts";
 
 /** Returns the last position of the log and the newest configuration, whether committed or not. */
-function latestOf({ recovered, snapshots }: Storage): { last: LogPosition; configuration: Configuration } {
+function latestOf({ recovered, snapshots }: NodeStorage): { last: LogPosition; configuration: Configuration } {
   const { base, entries, formation } = recovered;
   const { index, term } = entries.at(-1) ?? base;
   const entry = entries.findLast(({ type }) => type === "configuration");
@@ -70,7 +72,7 @@ export class OpenNode {
   readonly #options: NodeOptions;
   readonly #environment: NodeEnvironment;
   readonly #resources: NodeResources;
-  readonly #storage: Storage;
+  readonly #storage: NodeStorage;
   readonly #link: NatsLink;
   readonly #keys: KeySource;
   readonly #warn: TransportLog;
@@ -79,7 +81,7 @@ export class OpenNode {
   /** True once a member has reported that this node was removed. */
   #isRemoved = false;
   #hasStarted = false;
-  #driver: Driver | null = null;
+  #driver: Driver<Service> | null = null;
   #tracing: Tracing | null = null;
   /** Aborted, with DATA_FOLDER_LOST as the reason, when the folder is deleted, replaced or unmounted. */
   readonly #folderLost = new AbortController();
@@ -121,7 +123,8 @@ export class OpenNode {
       hasStateMachine: () => this.#resources.machine.hasMachineState,
       link: this.#link,
       clock: this.#environment.clock,
-      running: () => this.#driver && { ...this.#driver.formation(), snapshots: this.#driver.snapshotSupplier },
+      running: () =>
+        this.#driver && { ...this.#driver.formation(), snapshots: this.#driver.application.snapshotSupplier },
     });
     listenToOperator(
       { link: this.#link, clusterName, self: this.#self, log: this.#warn },
@@ -251,7 +254,7 @@ export class OpenNode {
    * Starts the driver.
    * @throws GraftError INVALID_OPTION if the node is not formed; NODE_REMOVED; DATA_FOLDER_LOST
    */
-  async start(): Promise<Driver> {
+  async start(): Promise<Driver<Service>> {
     const { formation } = this;
     if (formation === null) throw invalidOption("formation", null, "a formation: call form before start");
     if (this.#isRemoved) throw nodeRemoved(this.#options);
@@ -303,7 +306,7 @@ export class OpenNode {
     const { coordinator, listener } = this.inspector;
     if (this.#driver === null || coordinator === null || listener === null) return null;
     return {
-      host: this.#driver.operatorHost,
+      host: this.#driver.application.operatorHost,
       store: this.#resources.store,
       coordinator,
       useOfLease: (namespace, leaseId) => listener.useOfLease(namespace, leaseId),
@@ -313,7 +316,7 @@ export class OpenNode {
 
   #membersHost(): MembersHost {
     const { clusterName: cluster } = this.#options;
-    const driver = (): Driver => {
+    const driver = (): Driver<Service> => {
       if (this.#driver === null) throw new GraftError("NOT_LEADER", "the node has not started");
       return this.#driver;
     };

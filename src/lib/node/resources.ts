@@ -8,9 +8,9 @@ import type { NatsLink } from "../nats/link.ts";
 import type { TransportLog } from "../nats/log.ts";
 import { duplicateId } from "../raft/driver/driver-errors.ts";
 import { latestChunks } from "../raft/driver/snapshots/snapshot-manager.ts";
-import type { Storage } from "../raft/ports/storage.ts";
 import { Sessions } from "../service/apply/sessions.ts";
-import type { NamedStateMachine } from "../service/typed-machine/command-names.ts";
+import type { NodeStorage } from "../service/ports/commands-file.ts";
+import type { StateMachine } from "../service/ports/state-machine.ts";
 import { openStorage } from "../storage/open-storage.ts";
 import type { LogState } from "../storage/record.ts";
 import { restoredFrom } from "../storage/restore-marker.ts";
@@ -23,12 +23,12 @@ import { openClusterKeys } from "./transport/cluster-keys.ts";
 import { hasDuplicate } from "./transport/duplicate-check.ts";
 
 export interface NodeResources {
-  readonly storage: Storage;
+  readonly storage: NodeStorage;
   readonly link: NatsLink;
   readonly machine: Sessions;
   readonly store: Store;
   /** The application's state machine, if it has one. */
-  readonly own: NamedStateMachine | null;
+  readonly own: StateMachine | null;
   readonly keys: KeySource;
   /** The id of the cluster from which the folder was restored or rescued, or null. */
   readonly restoredFrom: string | null;
@@ -55,7 +55,7 @@ function openFolder(
   { folder, clusterName, nodeId, sizes = {} }: NodeOptions,
   environment: NodeEnvironment,
   beforeRepair: (state: LogState) => Promise<void>,
-): Promise<Storage> {
+): Promise<NodeStorage> {
   const { fileSystem, randomHex: makeIncarnation } = environment;
   const { segmentBytes, segmentBytesMax } = sizes;
   return openStorage({
@@ -106,7 +106,7 @@ export async function openResources(options: NodeOptions, environment: NodeEnvir
 async function originOf(
   { folder }: NodeOptions,
   { fileSystem }: NodeEnvironment,
-  { recovered: { formation } }: Storage,
+  { recovered: { formation } }: NodeStorage,
 ): Promise<string | null> {
   if (formation === null || !isRestored(formation.clusterId)) return null;
   return restoredFrom(await onDisk(fileSystem.list(folder)));
@@ -121,7 +121,7 @@ async function withMachine(
   const storage = environment.watchStorage?.(deps.storage) ?? deps.storage;
   try {
     const store = environment.createStore?.() ?? new Store();
-    const own: NamedStateMachine | null = options.createStateMachine?.() ?? null;
+    const own: StateMachine | null = options.createStateMachine?.() ?? null;
     const machine = new Sessions(own, store);
     if (storage.snapshots.latest !== null) await machine.restore(latestChunks(storage.snapshots));
     return { ...deps, storage, machine, store, own, restoredFrom: await originOf(options, environment, storage) };

@@ -4,6 +4,7 @@
  *
  * `close` may be called at any moment. A resource that finishes opening after that is closed at once.
  */
+
 import { GraftError } from "../errors.ts";
 import type { TransferBy } from "../operations/diagnostics/leader-change/observation.ts";
 import type { NodeSample } from "../operations/probes/sample.ts";
@@ -15,6 +16,7 @@ import type { NodeReport } from "../raft/driver/report.ts";
 import type { Formation } from "../raft/ports/storage.ts";
 import type { StateHash } from "../service/apply/state-hash.ts";
 import type { ClientRequest, ClientResponse } from "../service/ports/client-listener.ts";
+import type { Service } from "../service/service.ts";
 import type { MachineDefinition } from "../service/typed-machine/definition.ts";
 import type { FormationRequest, FormationWait } from "../wire/formation-types.ts";
 import { isRestored } from "../wire/lineage.ts";
@@ -68,7 +70,7 @@ export class NodeRuntime implements NodeApi {
   /** Whether the folder belonged to a cluster when it was opened. */
   #isRestart = false;
   #starting: Promise<void> | null = null;
-  #driver: Driver | null = null;
+  #driver: Driver<Service> | null = null;
   readonly #cancelConnect = new AbortController();
   #isClosing = false;
   #hasStopped = false;
@@ -131,7 +133,7 @@ export class NodeRuntime implements NodeApi {
   }
 
   request(request: ClientRequest): Promise<ClientResponse> {
-    return new Promise((resolve) => this.#running().request(request, resolve));
+    return new Promise((resolve) => this.#running().application.request(request, resolve));
   }
 
   takeSnapshot(): void {
@@ -156,7 +158,7 @@ export class NodeRuntime implements NodeApi {
   }
 
   async stateHash(): Promise<StateHash> {
-    return this.#running().stateHash();
+    return this.#running().application.stateHash();
   }
 
   async dumpRecording(file: string | null): Promise<string> {
@@ -269,7 +271,7 @@ export class NodeRuntime implements NodeApi {
     return this.#node;
   }
 
-  #running(): Driver {
+  #running(): Driver<Service> {
     if (this.#driver === null || this.#hasStopped) throw this.#notRunning();
     return this.#driver;
   }

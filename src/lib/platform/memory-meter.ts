@@ -4,9 +4,9 @@ import { constants, type PerformanceEntry, PerformanceObserver } from "node:perf
 import { getHeapSpaceStatistics, getHeapStatistics } from "node:v8";
 import { resourceLimits } from "node:worker_threads";
 import { reasonOf } from "../errors.ts";
-import type { MemoryReading, OpenMemoryMeter } from "../service/ports/memory.ts";
 import { cgroupLimitBytes } from "./cgroup-limit.ts";
 import type { Logger } from "./log.ts";
+import type { MemoryReading, OpenMemoryMeter } from "./memory-reading.ts";
 import { hostNowMs } from "./timers.ts";
 
 const MIB = 2 ** 20;

@@ -1,5 +1,5 @@
 /**
- * Admits or refuses client requests, and batches the admitted ones for the next drain.
+ * Admits or refuses client requests, and collects the admitted ones for the next batch.
  *
  * Invariants:
  * - Requests that arrive together are appended and replicated together.
@@ -16,8 +16,7 @@ import { lastPosition } from "../raft/core/log.ts";
 import { UNCOMMITTED_BYTES_MAX, UNCOMMITTED_ENTRIES_MAX } from "../raft/core/propose.ts";
 import type { ServerState } from "../raft/core/state.ts";
 import { FEATURE_LEVEL_FLOOR } from "../raft/core/types.ts";
-import type { DiskSpace } from "../raft/driver/disk-space.ts";
-import type { SnapshotManager } from "../raft/driver/snapshots/snapshot-manager.ts";
+import type { SnapshotControl } from "../raft/ports/application.ts";
 import {
   encodeEnvelope,
   encodeLeaderCommand,
@@ -46,10 +45,11 @@ import {
   type StoreRead,
   unknownNamespace,
 } from "./ports/store.ts";
-import { looksTyped, type TypedMachinePort } from "./ports/typed-machine.ts";
 import type { ClientIds } from "./requests/client-ids.ts";
 import { FairBudget } from "./requests/fair-budget.ts";
 import { type PendingProposals, refused } from "./requests/pending-proposals.ts";
+import type { TypedParts } from "./typed-machine/cluster/typed-parts.ts";
+import { looksTyped } from "./typed-machine/recognition.ts";
 
 /** The maximum size of a command together with its session header. */
 export const ENVELOPE_BYTES_MAX = 257 * 1024;
@@ -74,6 +74,14 @@ const SLOW_STATE_MACHINE = "the state machine is behind, so the command was not 
 
 const LOG_TOO_LONG =
   "the memory alarm is raised and the log waits for a snapshot, so the command was not executed: try again later";
+
+const diskFull = (leader: string | null): ClientResponse =>
+  failureResponse(
+    "OVERLOADED",
+    "the leader's disk is full, so the command was not executed: try again later",
+    false,
+    leader,
+  );
 
 const RESTORING = failureResponse("OVERLOADED", "the node is loading a snapshot: try again later");
 
@@ -113,17 +121,17 @@ export interface AdmissionDeps {
   readonly requests: PendingProposals;
   readonly clientIds: ClientIds;
   /** Null unless the user's state machine is a typed one. */
-  readonly typed: TypedMachinePort | null;
+  readonly typed: TypedParts | null;
   readonly hasOwnMachine: boolean;
   readonly host: StateMachineHost;
   readonly coordinator: Coordinator;
-  readonly diskSpace: DiskSpace;
+  readonly isDiskFull: () => boolean;
   /** Null if the node does not measure its memory. */
   readonly memory: MemoryGuard | null;
-  readonly snapshots: SnapshotManager;
+  readonly snapshots: SnapshotControl;
   /** Returns the leader that was last announced. */
   readonly leader: () => string | null;
-  /** Called when a request is waiting for the next drain. */
+  /** Called when a request is waiting for the next batch. */
   readonly onWaiting: () => void;
 }
 
@@ -135,7 +143,7 @@ export class Admission {
   readonly #queryBytes = new FairBudget(QUERY_BYTES_MAX);
   /** The requests for unknown namespaces whose refusal waits for a quorum. */
   #refusalsWaiting = 0;
-  /** True if a command had waited longer than EXECUTED_WITHIN_MS at the last drain. */
+  /** True if a command had waited longer than EXECUTED_WITHIN_MS at the last batch. */
   #isStateMachineSlow = false;
   /** The last index of the log with which the node started. It drops if a leader cuts the log shorter than that. */
   #startIndex: number;
@@ -212,13 +220,13 @@ export class Admission {
     respond: Respond,
     encode: (request: WriteRequest) => Uint8Array = encodeEnvelope,
   ): void {
-    const { requests, host, diskSpace, snapshots, clock, leader } = this.#deps;
+    const { requests, host, isDiskFull, snapshots, clock, leader } = this.#deps;
     if (requests.joins(request, respond)) return;
     const outcome = host.outcomeOf(request);
     if (outcome !== null) return respond(outcome);
     const refusal = this.#typedRefusal(request);
     if (refusal !== null) return respond(refusal);
-    if (diskSpace.full) return respond(diskSpace.refusal(leader()));
+    if (isDiskFull()) return respond(diskFull(leader()));
     if ((this.#isStateMachineSlow && host.isBehind) || this.#wouldBeLate(request))
       return respond(failureResponse("OVERLOADED", SLOW_STATE_MACHINE, false, leader()));
     if (snapshots.isOverdue) {
@@ -239,13 +247,13 @@ export class Admission {
   #typedRefusal(request: WriteRequest): ClientResponse | null {
     const { typed } = this.#deps;
     if (typed === null || request.type !== "propose" || !isForStateMachine(request)) return null;
-    return typed.refusal(request.command);
+    return typed.gate.refusal(request.command);
   }
 
   #wouldBeLate(request: WriteRequest): boolean {
     const { typed, clock } = this.#deps;
     if (typed === null || request.type !== "propose" || !isForStateMachine(request)) return false;
-    return typed.wouldBeLate(request.clientId, this.#proposals, clock.nowMs() - EXECUTED_WITHIN_MS);
+    return typed.trials.wouldBeLate(request.clientId, this.#proposals, clock.nowMs() - EXECUTED_WITHIN_MS);
   }
 
   #admitRead(asked: ReadRequest, respond: Respond, enqueue: Enqueue): void {
@@ -253,7 +261,7 @@ export class Admission {
     const request: ReadRequest = hasReplayed ? asked : { ...asked, consistency: "linearizable" };
     const { consistency, query, namespace = DEFAULT_NAMESPACE } = request;
     const { requests, clock, leader, typed, onWaiting } = this.#deps;
-    const isEarly = typed?.holdsQueries === true && request.store === undefined && !isKvFormat(query);
+    const isEarly = typed?.earlyQueries.mustWait === true && request.store === undefined && !isKvFormat(query);
     if (consistency === "stale" && !isEarly)
       return this.#serve(this.#openRead(request, respond, enqueue), respond, enqueue);
     if (this.#queryBytes.isUsedUp(namespace)) return respond(refused("overloaded", leader()));
@@ -271,7 +279,7 @@ export class Admission {
       onWaiting();
     };
     if (!isEarly) return admit();
-    typed.holdQuery(admit, answer);
+    typed.earlyQueries.hold(admit, answer);
     onWaiting();
   }
 
@@ -319,7 +327,7 @@ export class Admission {
       if (host.restoring !== null) return respond(RESTORING);
       const wakeAtMs = read.mayBeHeld ? coordinator.wakeAtMs : 0;
       read.serve();
-      // The fair queue may call this between two drains, and only a drain sets the timer for a query that is now held.
+      // The fair queue may call this between two batches, and only a batch sets the timer for a query that is now held.
       if (read.mayBeHeld && coordinator.wakeAtMs < wakeAtMs) onWaiting();
     }, respond);
   }
@@ -329,10 +337,10 @@ export class Admission {
    * to the core at once: the commands are valid only in the current term.
    */
   takeLeaderCommands(nowMs: number): Event | null {
-    const { coordinator, requests, diskSpace } = this.#deps;
+    const { coordinator, requests, isDiskFull } = this.#deps;
     const proposals: Proposal[] = [];
     for (const { command, isLogged, respond } of coordinator.poll())
-      if (diskSpace.full) respond(diskSpace.refusal(null));
+      if (isDiskFull()) respond(diskFull(null));
       else
         proposals.push({
           requestId: requests.openCommand(nowMs, respond, null),
@@ -347,7 +355,8 @@ export class Admission {
     const { requests, host } = this.#deps;
     this.#isStateMachineSlow = host.isBehind && nowMs - requests.oldestCommandMs > EXECUTED_WITHIN_MS;
     const requestIds = this.#reads;
-    const isIdle = this.#proposals.length === 0 && requestIds.length === 0 && this.#deps.typed?.hasOwnEntries !== true;
+    const isIdle =
+      this.#proposals.length === 0 && requestIds.length === 0 && this.#deps.typed?.trials.hasOwnEntries !== true;
     if (isIdle || this.#shouldHold(nowMs)) return NOTHING;
     const proposals = this.#takeProposals();
     this.#reads = [];
@@ -359,18 +368,22 @@ export class Admission {
 
   /** The core of any other node than the leader refuses all proposals, so none need wait there. */
   #takeProposals(): Proposal[] {
-    const { typed, state } = this.#deps;
+    const { typed, state, clock, requests } = this.#deps;
     if (typed === null || state.role.name !== "leader") return this.#proposals.splice(0);
-    return typed.take(state.role, this.#proposals);
+    const proposals = typed.trials.take(state.role, this.#proposals);
+    const nowMs = clock.nowMs();
+    // The wait behind other trials says nothing about the backlog of the log.
+    for (const { requestId } of proposals) requests.resetAge(requestId, nowMs);
+    return proposals;
   }
 
-  /** Requests another drain if a typed state machine can go on with the proposals that it has held back. */
-  afterDrain(): void {
+  /** Requests another batch if a typed state machine can go on with the proposals that it has held back. */
+  afterBatch(): void {
     const { typed, state, onWaiting } = this.#deps;
     this.#startIndex = Math.min(this.#startIndex, lastPosition(state.log).index);
     if (typed === null) return;
-    const mayGoOn = this.#proposals.length > 0 && state.role.name !== "candidate" && !typed.holdsCommands;
-    if (mayGoOn || typed.hasOwnEntries) onWaiting();
+    const mayGoOn = this.#proposals.length > 0 && state.role.name !== "candidate" && !typed.trials.isWaiting;
+    if (mayGoOn || typed.trials.hasOwnEntries) onWaiting();
   }
 
   /** The alarm goes before the clients' commands, which would otherwise take all the space for uncommitted entries. */
@@ -380,8 +393,8 @@ export class Admission {
   }
 
   #logFirst(command: Uint8Array, respond: Respond, nowMs: number): void {
-    const { requests, diskSpace } = this.#deps;
-    if (diskSpace.full) return respond(diskSpace.refusal(null));
+    const { requests, isDiskFull } = this.#deps;
+    if (isDiskFull()) return respond(diskFull(null));
     const requestId = requests.openCommand(nowMs, respond, null);
     this.#proposals.unshift({ requestId, command: encodeLoggedCommand(command) });
   }

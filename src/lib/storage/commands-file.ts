@@ -1,5 +1,5 @@
 /**
- * Stores which typed commands the members have, as this node last heard it (`typed-machine/member-commands.ts`).
+ * Stores which typed commands the members have, as this node last heard it (`member-commands.ts`).
  * Without the file, nodes that all start anew would not know what a member that is down lacks.
  *
  *     member-commands.json: { checksum, record: { commonCommands, extraCommands } }
@@ -10,7 +10,7 @@
  */
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
-import type { CommandsFile, CommandsRecord } from "../service/ports/typed-machine.ts";
+import type { CommandsFile, CommandsRecord } from "../service/ports/commands-file.ts";
 import { objectIn } from "../wire/json.ts";
 import { isText, shaped } from "../wire/json-checks.ts";
 import { COMMANDS_BYTES_MAX } from "../wire/shapes.ts";

@@ -5,15 +5,10 @@
  * case. An absent field has the zero value of its type, as in proto3. A chunk must lie within its snapshot, and no
  * entry or snapshot may have a later term than the leader that sends it.
  */
-import type {
-  AppendEntries,
-  Body,
-  Heartbeat,
-  HeartbeatAck,
-  InstallSnapshot,
-  VoteResponse,
-} from "../raft/core/message.ts";
+
+import type { AppendEntries, Body, HeartbeatAck, InstallSnapshot, VoteResponse } from "../raft/core/message.ts";
 import type { Term } from "../raft/core/types.ts";
+import type { ServiceHeartbeat, ServiceStatus } from "../service/ports/message-fields.ts";
 import type { DecodeProblem } from "./codec-types.ts";
 import { configurationFrom, wireConfiguration } from "./configurations.ts";
 import { checkedCount, isCount } from "./counts.ts";
@@ -51,36 +46,40 @@ export function putBody(wire: WireEnvelope, body: Body): void {
         candidate: body.candidate === undefined ? "" : checkedName(body.candidate, "candidate"),
       };
       return;
-    case "heartbeat":
+    case "heartbeat": {
+      const { commonCommands = "", extraCommands = "" }: ServiceHeartbeat = body;
       wire.heartbeat = {
         round: checkedCount(body.round, "round"),
         commitIndex: checkedCount(body.commitIndex, "commitIndex"),
         successor: body.successor === undefined ? "" : checkedName(body.successor, "successor"),
         connection: body.connection === undefined ? "" : checkedConnection(body.connection),
         diskFull: body.isDiskFull === true,
-        commonCommands: body.commonCommands ?? "",
-        extraCommands: body.extraCommands ?? "",
+        commonCommands,
+        extraCommands,
       };
       return;
-    case "heartbeatAck":
+    }
+    case "heartbeatAck": {
+      const status: ServiceStatus | undefined = body.status;
       wire.heartbeatAck = {
         round: checkedCount(body.round, "round"),
         verifiedIndex: checkedCount(body.verifiedIndex, "verifiedIndex"),
         matchIndex: checkedCount(body.matchIndex, "matchIndex"),
         priority: checkedCount(body.priority, "priority"),
-        featureLevel: checkedCount(body.status?.featureLevel ?? 0, "featureLevel"),
-        leaseMs: checkedCount(body.status?.leaseMs ?? 0, "leaseMs"),
-        appliedIndex: checkedCount(body.status?.appliedIndex ?? 0, "appliedIndex"),
-        replaying: body.status?.isReplaying === true,
-        commands: body.status?.commands ?? "",
-        memoryPercent: checkedCount(body.status?.memoryPercent ?? 0, "memoryPercent"),
-        syncMs: checkedCount(body.status?.syncMs ?? 0, "syncMs"),
-        stateDigest: body.status?.stateDigest ?? "",
-        ranWithoutMachine: body.status?.hasRunWithoutMachine === true,
-        diskFull: body.status?.isDiskFull === true,
-        commonCommands: body.status?.commonCommands ?? "",
+        featureLevel: checkedCount(status?.featureLevel ?? 0, "featureLevel"),
+        leaseMs: checkedCount(status?.leaseMs ?? 0, "leaseMs"),
+        appliedIndex: checkedCount(status?.appliedIndex ?? 0, "appliedIndex"),
+        replaying: status?.isReplaying === true,
+        commands: status?.commands ?? "",
+        memoryPercent: checkedCount(status?.memoryPercent ?? 0, "memoryPercent"),
+        syncMs: checkedCount(status?.syncMs ?? 0, "syncMs"),
+        stateDigest: status?.stateDigest ?? "",
+        ranWithoutMachine: status?.hasRunWithoutMachine === true,
+        diskFull: status?.isDiskFull === true,
+        commonCommands: status?.commonCommands ?? "",
       };
       return;
+    }
     case "timeoutNow":
       wire.timeoutNow = {};
       return;
@@ -199,7 +198,7 @@ function voteResponse({
   };
 }
 
-function heartbeat(fields: Fields<"heartbeat">): Heartbeat | DecodeProblem {
+function heartbeat(fields: Fields<"heartbeat">): ServiceHeartbeat | DecodeProblem {
   const { round, commitIndex, successor, connection, commonCommands, extraCommands } = fields;
   if ((successor !== "" && !isName(successor)) || (connection !== "" && !isConnection(connection))) return "outOfRange";
   return {

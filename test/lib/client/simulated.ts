@@ -138,7 +138,7 @@ export class Simulation {
     await this.until(() =>
       this.nodes.every(({ driver, state }) => driver !== null && state?.appliedIndex === this.committed),
     );
-    const hashes = await Promise.all(this.nodes.map(({ driver }) => driver?.stateHash()));
+    const hashes = await Promise.all(this.nodes.map(({ driver }) => driver?.application.stateHash()));
     expect(hashes).toEqual(this.nodes.map(() => hashes[0]));
   }
 }

@@ -125,7 +125,7 @@ test("a leader with a slow state machine refuses excess commands with OVERLOADED
   let requested = 0;
   let refused = 0;
   const request = (nowMs: number): void =>
-    rig.driver.request({ type: "propose", clientId: 0, sequence: 0, command: utf8("x") }, (response) => {
+    rig.driver.application.request({ type: "propose", clientId: 0, sequence: 0, command: utf8("x") }, (response) => {
       if (response.type === "ok") waitedMs.push(rig.clock.now - nowMs);
       else if (response.code === "OVERLOADED" && !response.mayHaveExecuted) refused += 1;
     });
@@ -268,7 +268,7 @@ test.each(["linearizable", "stale"] as const)(
     const turns: (() => void)[] = [];
     const answers: unknown[] = [];
     const read = { type: "read", consistency, query: utf8("count") } as const;
-    rig.driver.request(
+    rig.driver.application.request(
       read,
       (answer) => answers.push(answer),
       (serve) => turns.push(serve),

@@ -6,12 +6,13 @@
  * recorder moves events of one instant a microsecond apart.
  */
 
-import type { EntryView, NodeView, StepTracer, TraceRecord } from "../../../lib/operations/diagnostics/trace/views.ts";
+import type { EntryView, NodeView, TraceRecord } from "../../../lib/operations/diagnostics/trace/views.ts";
 import type { Effect } from "../../../lib/raft/core/effect.ts";
 import type { Event } from "../../../lib/raft/core/event.ts";
 import type { Message } from "../../../lib/raft/core/message.ts";
 import type { ServerState } from "../../../lib/raft/core/state.ts";
 import type { LogPosition } from "../../../lib/raft/core/types.ts";
+import type { StepTracer } from "../../../lib/raft/ports/step-recorder.ts";
 import type { ScenarioFault } from "../../faults/fault.ts";
 import type { ScenarioAnswer, ScenarioRequest } from "../../scenario/backend.ts";
 import type { ObservedNode } from "../../simulator/environment/instance.ts";

@@ -5,11 +5,13 @@
 
 import type { FormationDriver } from "../../../lib/node/bootstrap/formation-driver.ts";
 import { type NodeEnvironment, type NodeSizes, realEnvironment } from "../../../lib/node/environment.ts";
-import type { StepTracer, Viewer } from "../../../lib/operations/diagnostics/trace/views.ts";
+import type { Viewer } from "../../../lib/operations/diagnostics/trace/views.ts";
 import type { Message } from "../../../lib/raft/core/message.ts";
 import type { ServerState } from "../../../lib/raft/core/state.ts";
 import type { Timing } from "../../../lib/raft/core/types.ts";
 import type { Driver } from "../../../lib/raft/driver/driver.ts";
+import type { StepTracer } from "../../../lib/raft/ports/step-recorder.ts";
+import type { Service } from "../../../lib/service/service.ts";
 import type { Store } from "../../../lib/store/store.ts";
 import { createCodec } from "../../../lib/wire/codec.ts";
 import type { FormationWait } from "../../../lib/wire/formation-types.ts";
@@ -65,7 +67,7 @@ export interface NodeInstance {
   readonly host: Host;
   readonly lease: LeaseHold;
   link: SimulatedLink | null;
-  driver: Driver | null;
+  driver: Driver<Service> | null;
   /** The driver of the formation protocol. It is null unless the nodes form the cluster themselves. */
   forming: FormationDriver | null;
   waitsOn: FormationWait | null;

@@ -16,6 +16,7 @@ import type { Announcement } from "../../../lib/raft/driver/driver-deps.ts";
 import type { Formation } from "../../../lib/raft/ports/storage.ts";
 import type { ClientRequest, Consistency, Respond } from "../../../lib/service/ports/client-listener.ts";
 import type { StateMachineFactory } from "../../../lib/service/ports/state-machine.ts";
+import type { Service } from "../../../lib/service/service.ts";
 import type { FormationRequest, FormationWait } from "../../../lib/wire/formation-types.ts";
 import type { Rng } from "../../rng.ts";
 import type { Checkers } from "./checkers.ts";
@@ -122,7 +123,7 @@ export class SimulatedNode {
   }
 
   /** The node's driver, or null unless the node is running as part of a formed cluster. */
-  get driver(): Driver | null {
+  get driver(): Driver<Service> | null {
     return this.#instance?.driver ?? null;
   }
 
@@ -270,7 +271,7 @@ export class SimulatedNode {
     host.input(() => {
       const served = this.#surroundings.checkers.reads.begin(name);
       const target = this.createStateMachine && { store: { waitMs: 0 } };
-      driver.request({ type: "read", consistency, query, ...target }, (response) => {
+      driver.application.request({ type: "read", consistency, query, ...target }, (response) => {
         if (response.type === "ok" && consistency === "linearizable") served(response.index);
         respond(response);
       });
@@ -280,7 +281,7 @@ export class SimulatedNode {
 
   /** Hands a request to the node. A node that is down, or dies meanwhile, never responds. */
   request(request: ClientRequest, respond: Respond = () => undefined): void {
-    this.host?.input(() => this.driver?.request(request, respond));
+    this.host?.input(() => this.driver?.application.request(request, respond));
   }
 
   /** Asks the node to transfer leadership to `to`, and ignores the outcome. With null, the node chooses a successor. */
@@ -405,7 +406,7 @@ export class SimulatedNode {
     const code = isGraftError(error) ? error.code : "none";
     trace.write(`${instance.name} has stopped: ${code}`);
     if (instance === this.#instance && error !== null) this.stopCode = code;
-    const wasInstalling = instance.driver?.stateIndex === null;
+    const wasInstalling = instance.driver?.application.stateIndex === null;
     this.#checkDismissal(code);
     const isExpected =
       error === null ||

@@ -7,7 +7,8 @@
 import type { Message } from "../../../lib/raft/core/message.ts";
 import type { LogPosition, Member } from "../../../lib/raft/core/types.ts";
 import type { SnapshotStore } from "../../../lib/raft/ports/snapshots.ts";
-import type { Storage, StorageBatch } from "../../../lib/raft/ports/storage.ts";
+import type { StorageBatch } from "../../../lib/raft/ports/storage.ts";
+import type { NodeStorage } from "../../../lib/service/ports/commands-file.ts";
 import type { LifetimeRule } from "../../../lib/service/ports/lifetime-rule.ts";
 import type { StateMachine } from "../../../lib/service/ports/state-machine.ts";
 import type { StoreBacklog } from "../../../lib/service/ports/store.ts";
@@ -17,7 +18,7 @@ import type { Codec } from "../../../lib/wire/codec-types.ts";
 import type { Checkers, CommandKind } from "./checkers.ts";
 import type { Host } from "./host.ts";
 
-export function observedStorage(storage: Storage, instance: string, checkers: Checkers): Storage {
+export function observedStorage(storage: NodeStorage, instance: string, checkers: Checkers): NodeStorage {
   const { nodeId, incarnation } = storage.recovered.identity;
   const member: Member = { id: nodeId, incarnation };
   checkers.found(instance, member, storage.recovered, storage.snapshots.latest?.last ?? { index: 0, term: 0 });

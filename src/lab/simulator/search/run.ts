@@ -150,7 +150,8 @@ async function finish(environment: SimulatedEnvironment, workloads: readonly Wor
 async function compareStates(environment: SimulatedEnvironment): Promise<void> {
   const voters = environment.cluster.voters();
   const states: (StateHash & { readonly id: string })[] = [];
-  for (const { id, driver } of voters) void driver?.stateHash().then((state) => states.push({ id, ...state }));
+  for (const { id, driver } of voters)
+    void driver?.application.stateHash().then((state) => states.push({ id, ...state }));
   await environment.pass(1_000, () => states.length === voters.length);
   for (const { id, appliedIndex, hash } of states) {
     const other = states.find((one) => one.appliedIndex === appliedIndex && one.hash !== hash);

@@ -1,5 +1,5 @@
 /**
- * The flow window (`raft/ports/flow-window.ts`) of a client's commands or of its reads. It keeps little data in flight,
+ * The flow window (`platform/flow-window.ts`) of a client's commands or of its reads. It keeps little data in flight,
  * because the renewals of the client's lease share the connection and wait behind that data.
  *
  * Slow answers alone do not show whether the time is spent in the network or on a disk, so the window also pings the

@@ -77,7 +77,7 @@ export class Departures {
   async leave(timeoutMs: number): Promise<void> {
     const host = this.#deps.host();
     if (host === null) throw this.#stopped();
-    await host.afterDrain(() => this.#requestUntilSettled(host, timeoutMs));
+    await host.afterBatch(() => this.#requestUntilSettled(host, timeoutMs));
   }
 
   /** Handles a message from a node of this cluster. */

@@ -24,8 +24,8 @@ import { sameMember } from "../../raft/core/types.ts";
 import { latestChunks } from "../../raft/driver/snapshots/snapshot-manager.ts";
 import { CheckedStateMachine } from "../../service/apply/checked-state-machine.ts";
 import { Sessions } from "../../service/apply/sessions.ts";
+import type { StateMachine } from "../../service/ports/state-machine.ts";
 import { MachineStart } from "../../service/typed-machine/cluster/migration/machine-start.ts";
-import type { NamedStateMachine } from "../../service/typed-machine/command-names.ts";
 import { isMachineDefinition, type MachineDefinition } from "../../service/typed-machine/definition.ts";
 import type { FileSystem } from "../../storage/file-system.ts";
 import { mayOpen } from "../../storage/folder-marker.ts";
@@ -146,7 +146,7 @@ async function rescueLocked(
   const { configuration } = contents;
   const kind = machine?.kind ?? "store";
   const store = new Store();
-  let own: NamedStateMachine | null;
+  let own: StateMachine | null;
   try {
     if (formation === null || configuration === null) throw nothingToRescue(folder);
     if (contents.machine !== null && !mayOpen(kind, contents.machine, contents.wasStore))

@@ -2,7 +2,7 @@
  * The layout of a backup. It is written and read from front to back, so it can pass through a pipe.
  *
  *     backup      head (see backup-header.ts) | data | state hash | checksum
- *     data        the data of a snapshot, as the nodes store it (see driver/apply/snapshot-sections.ts)
+ *     data        the data of a snapshot, as the nodes store it (see service/apply/snapshot-sections.ts)
  *     state hash  the SHA-256 of the data, which is what `stateHash()` of a node gives at the backup's index
  *     checksum    the SHA-256 of the head and the state hash, and so a checksum over the whole backup
  *

@@ -76,10 +76,6 @@ export interface Heartbeat {
   readonly connection?: string;
   /** The leader's disk is full, so no entry will show a follower whether its own is (`driver/disk-space.ts`). */
   readonly isDiskFull?: true;
-  /** The typed commands that all members have. The driver adds and reads it, and the core ignores it. */
-  readonly commonCommands?: string;
-  /** The typed commands that single members have besides. It is handled as `commonCommands` is. */
-  readonly extraCommands?: string;
 }
 
 export interface HeartbeatAck {
@@ -100,14 +96,6 @@ export interface FollowerStatus extends Preferences {
   readonly appliedIndex: Index;
   /** The follower's state machine is so far behind that it could not serve clients soon (`extensions/apply-lag.ts`). */
   readonly isReplaying: boolean;
-  /** How much of its memory budget the follower uses. The driver adds it, and the core only keeps it. */
-  readonly memoryPercent?: number;
-  /** Stands for the follower's typed state before the first outcome. The driver adds it, and the core only keeps it. */
-  readonly stateDigest?: string;
-  /** The last `commonCommands` of a heartbeat, unless they equal `commands`. The driver adds it. */
-  readonly commonCommands?: string;
-  /** Sent until the first outcome, if a node without the typed state machine has used the follower's data folder. */
-  readonly hasRunWithoutMachine?: true;
   /** How long a sync takes on the follower, in whole ms (`extensions/sync-time.ts`). Absent means 0. */
   readonly syncMs?: number;
   /** The follower can store no entries for lack of space (`extensions/full-disks.ts`). */

@@ -19,7 +19,6 @@
 
 import type { Clock, Timer } from "../../platform/clock.ts";
 import type { Logger } from "../../platform/log.ts";
-import { type ClientResponse, failureResponse } from "../../service/ports/client-listener.ts";
 import type { Message } from "../core/message.ts";
 import { positionAt } from "../core/snapshot.ts";
 import type { ServerState } from "../core/state.ts";
@@ -67,15 +66,6 @@ export class DiskSpace {
 
   get full(): boolean {
     return this.#deps.storage.full || this.#persister.withholds;
-  }
-
-  refusal(leader: string | null): ClientResponse {
-    return failureResponse(
-      "OVERLOADED",
-      "the leader's disk is full, so the command was not executed: try again later",
-      false,
-      leader,
-    );
   }
 
   /** Returns whether the node should act as if the message had been lost. */

@@ -1,31 +1,19 @@
 /**
- * The driver connects the pure Raft core to the network, the disk and the state machine. It feeds events to the core's
+ * The driver connects the pure Raft core to the network, the disk and the application. It feeds events to the core's
  * `step` and performs the effects that `step` returns. The class follows an event from top to bottom: it arrives,
- * `#drain` takes it with the rest of its batch, `#step` runs the core, and `#perform` hands each effect to one of the
+ * `#runBatch` takes it with the rest of its batch, `#step` runs the core, and `#perform` hands each effect to one of the
  * parts in `driver-parts.ts`. Stopping and the operator's calls come last.
  *
- * Invariants, in the order in which a drain keeps them:
- * - The drain takes the queued events first, then reads the clock, and checks the core's deadline last (see
+ * Invariants, in the order in which a batch keeps them:
+ * - A batch takes the queued events first, then reads the clock, and checks the core's deadline last (see
  *   `inbox.ts`).
- * - Requests are sent during the drain. A message that promises durable state is sent only after the sync that covers
+ * - Requests are sent during the batch. A message that promises durable state is sent only after the sync that covers
  *   that state (see `persist.ts`).
  * - An exception in the core or on the way to the disk means that an invariant is broken. The node stops and performs
  *   none of the effects of that step.
  */
 
-import { GraftError } from "../../errors.ts";
-import { hashOf, type StateHash } from "../../service/apply/state-hash.ts";
-import {
-  atOnce,
-  type ClientRequest,
-  type ClientResponse,
-  type Enqueue,
-  type Respond,
-} from "../../service/ports/client-listener.ts";
-import type { MemoryUsage } from "../../service/ports/memory.ts";
-import type { OperatorHost } from "../../service/ports/store.ts";
-import { commitLatencyMs } from "../../service/requests/commit-latency.ts";
-import { refused, STOPPED } from "../../service/requests/pending-proposals.ts";
+import type { GraftError } from "../../errors.ts";
 import type { Effect, RoleStatus } from "../core/effect.ts";
 import type { Entry } from "../core/entry.ts";
 import type { Event, MemberChange } from "../core/event.ts";
@@ -34,7 +22,7 @@ import { diskIsStalled } from "../core/extensions/sync-time.ts";
 import { captureBeforeStep, checkState, checkStep } from "../core/invariants.ts";
 import { changeAt } from "../core/log.ts";
 import { mayJoin } from "../core/membership.ts";
-import type { HeartbeatAck, Message } from "../core/message.ts";
+import type { Message } from "../core/message.ts";
 import { configurationIn, roleStatus } from "../core/state.ts";
 import { step } from "../core/step.ts";
 import { hasSentTimeoutNow } from "../core/transfer.ts";
@@ -47,14 +35,14 @@ import {
   type NodeId,
   sameMember,
 } from "../core/types.ts";
+import type { Application } from "../ports/application.ts";
 import type { DepartureHost } from "../ports/departure-host.ts";
 import type { TransferBy } from "../ports/leader-change.ts";
-import type { SnapshotSupplier } from "../ports/snapshots.ts";
 import type { Formation } from "../ports/storage.ts";
 import type { Announcement, DriverDeps } from "./driver-deps.ts";
 import { duplicateId, notLeader, notRecording, withErrorCode } from "./driver-errors.ts";
 import { createDriverParts, type DriverParts } from "./driver-parts.ts";
-import { type Drained, Inbox, isWakeDue } from "./inbox.ts";
+import { type Batch, Inbox, isWakeDue } from "./inbox.ts";
 import { type MembersReport, reportOfMembers } from "./members-report.ts";
 import { NodeCounters, type NodeReport } from "./report.ts";
 import { SharedAppends } from "./shared-appends.ts";
@@ -66,9 +54,9 @@ const LOST_ENTRIES =
 /** The default time that a new member has to catch up. */
 const CHANGE_MEMBERS_MS = 60_000;
 
-export class Driver {
-  readonly #deps: DriverDeps;
-  readonly #parts: DriverParts;
+export class Driver<App extends Application> {
+  readonly #deps: DriverDeps<App>;
+  readonly #parts: DriverParts<App>;
   readonly #inbox: Inbox<Event>;
   readonly #counters: NodeCounters;
   readonly #sleep: SleepWatch;
@@ -78,20 +66,18 @@ export class Driver {
   #loggedConfiguration: Configuration;
   /** A node that may not join repeats its request several times a second, but is logged only once. */
   #lastRefused: Member | null = null;
-  #isListening = false;
+  #isServing = false;
   /** True if the state machine has received entries and the core has not yet received the matching `applied` event. */
   #hasApplied = false;
-  /** True from a client's request until a drain leaves no request waiting. Only these drains are work for clients. */
-  #isServingClients = false;
   #stopping: Promise<void> | null = null;
   /** The error that stopped the node, if any. */
   #failure: GraftError | null = null;
   /** A write to the data folder that the caller of `end` has begun. */
   #lastWrite: Promise<void> | undefined;
 
-  constructor(deps: DriverDeps) {
+  constructor(deps: DriverDeps<App>) {
     this.#deps = deps;
-    this.#inbox = new Inbox(deps.clock, (drained) => this.#drain(drained));
+    this.#inbox = new Inbox(deps.clock, (batch) => this.#runBatch(batch));
     this.#counters = new NodeCounters(deps.clock.nowMs());
     this.#sleep = new SleepWatch(deps.clock);
     this.#loggedConfiguration = configurationIn(deps.state);
@@ -101,13 +87,19 @@ export class Driver {
       push: (event) => this.#inbox.push(event),
       send: (message) => this.#send(message),
       fail: (error) => this.#fail(error),
-      requestDrain: () => this.#inbox.requestDrain(),
+      requestBatch: () => this.#inbox.requestBatch(),
+      runGuarded: (work) => this.#runGuarded(work),
+      isStopping: () => this.#stopping !== null,
       announcedLeader: () => this.#announced.leader,
       transferLeadership: (to, by) => this.transferLeadership(to, by),
     });
   }
 
-  // Events arrive from the transport and from clients.
+  get application(): App {
+    return this.#parts.application;
+  }
+
+  // Events arrive from the transport.
 
   /** Starts the transport. Resolves once the node can send and receive messages. */
   async start(): Promise<void> {
@@ -130,60 +122,47 @@ export class Driver {
       throw this.#failure ?? error;
     });
     this.#parts.leaderChanges?.start();
-    this.#deps.applyObserver?.start();
+    this.application.start();
   }
 
   #receive(message: Message): void {
     if (message.body.type === "heartbeat") this.#counters.heartbeats += 1;
     if (this.#parts.diskSpace.shouldDrop(message) || this.#parts.slowVotes.shouldDrop(message)) return;
     this.#parts.diskSpace.hear(message);
-    this.#parts.typed?.hear(message);
+    this.application.hear(message);
     this.#inbox.push({ type: "receive", message });
-  }
-
-  /** Handles a request from a local or remote client. `respond` is called exactly once, possibly synchronously. */
-  request(request: ClientRequest, respond: Respond, enqueue: Enqueue = atOnce): void {
-    if (this.#stopping !== null) return respond(STOPPED);
-    this.#isServingClients = true;
-    const timed: Enqueue = (serve, refuse, bytes) => enqueue(() => this.#runGuarded(serve), refuse, bytes);
-    this.#runGuarded(() => this.#parts.admission.request(request, respond, timed));
   }
 
   // The core handles them in batches.
 
-  #drain({ events, nowMs, firedAtMs }: Drained<Event>): void {
+  #runBatch({ events, nowMs, firedAtMs }: Batch<Event>): void {
     const { state } = this.#deps;
-    const { admission, requests, host, coordinator, persister, diskSpace, handovers, typed, leaderChanges } =
-      this.#parts;
+    const { application, persister, diskSpace, handovers, leaderChanges } = this.#parts;
     this.#runGuarded(() => {
       leaderChanges?.beat(nowMs);
-      host.beginTurn();
-      typed?.beforeDrain();
+      application.beginBatch();
       this.#checkWallClock(nowMs);
       for (const event of events) this.#step(event, nowMs);
       // This follows the events, so that the core does not take a write that has waited for space for one that hangs.
       this.#reportSpace(nowMs);
-      for (const event of admission.take(nowMs)) this.#step(event, nowMs);
+      for (const event of application.takeEvents(nowMs)) this.#step(event, nowMs);
       if (firedAtMs !== null && isWakeDue(state, firedAtMs, nowMs)) this.#step({ type: "wake" }, nowMs);
       this.#takeApplied(nowMs);
-      const leaderCommands = admission.takeLeaderCommands(nowMs);
-      if (leaderCommands !== null) this.#step(leaderCommands, nowMs);
-      // Start the write now, so that the disk works in parallel with the rest of the drain.
+      const lateEvent = application.takeLateEvent(nowMs);
+      if (lateEvent !== null) this.#step(lateEvent, nowMs);
+      // Start the write now, so that the disk works in parallel with the rest of the batch.
       persister.flush();
-      this.#updateListener();
+      this.#updateServing();
       handovers.poll(nowMs);
       this.#logSettings();
-      requests.expire(nowMs);
-      typed?.afterDrain();
-      admission.afterDrain();
-      this.#inbox.wakeAt(Math.min(state.wakeAtMs, requests.expiresAtMs, coordinator.wakeAtMs), nowMs);
+      application.endBatch(nowMs);
+      this.#inbox.wakeAt(Math.min(state.wakeAtMs, application.wakeAtMs), nowMs);
       this.#parts.snapshots.poll(nowMs);
-      this.#parts.snapshots.dropEntries(typed?.obsoleteIndex ?? 0);
+      this.#parts.snapshots.dropEntries(application.obsoleteIndex);
       this.#parts.snapshotRepair.poll(nowMs);
       diskSpace.watch();
-      this.#deps.afterDrain?.(nowMs, diskSpace.full);
-      this.#isServingClients &&= requests.waiting > 0;
-    }, this.#isServingClients);
+      this.#deps.afterBatch?.(nowMs, diskSpace.full);
+    }, application.isBusy);
   }
 
   /** Logs the cluster-wide settings that have changed since the last call. */
@@ -242,7 +221,7 @@ export class Driver {
   // The effects are performed.
 
   #perform(effect: Exclude<Effect, Announcement>): void {
-    const { persister, handovers, requests, snapshots, diskSpace } = this.#parts;
+    const { persister, handovers, application, snapshots, diskSpace } = this.#parts;
     switch (effect.type) {
       case "send":
         return this.#send(effect.message);
@@ -252,7 +231,7 @@ export class Driver {
         return;
       case "answer":
         handovers.answer(effect.requestId, effect.answer);
-        return requests.answer(effect.requestId, effect.answer, this.#announced.leader);
+        return application.answer(effect.requestId, effect.answer);
       case "apply":
         return this.#apply(effect.entries);
       case "sendSnapshot":
@@ -271,13 +250,13 @@ export class Driver {
       case "reportLoss":
         return this.#deps.log.error({ member: effect.member, index: effect.index }, LOST_ENTRIES);
       case "wakeAt":
-        return; // `#drain` sets the timer from `state.wakeAtMs` when it ends.
+        return; // `#runBatch` sets the timer from `state.wakeAtMs` when it ends.
     }
   }
 
   #send(message: Message): void {
     // Close the listener before TimeoutNow is sent, so that NATS routes clients only to the successor once it listens.
-    if (message.body.type === "timeoutNow") this.#updateListener();
+    if (message.body.type === "timeoutNow") this.#updateServing();
     if (message.body.type === "heartbeat") this.#counters.heartbeats += 1;
     this.#deps.tracer?.sent(message);
     this.#deps.transport.send(this.#completed(message));
@@ -286,13 +265,13 @@ export class Driver {
   /** Returns a message of the core as it must be sent, with what only the driver knows. */
   #completed(message: Message): Message {
     const { state } = this.#deps;
-    const { handovers, typed } = this.#parts;
+    const { handovers, application } = this.#parts;
     const { body } = message;
     switch (body.type) {
       case "heartbeat":
-        return withFeatureLevel(state, { ...message, body: { ...body, ...typed?.heartbeatFields() } });
+        return withFeatureLevel(state, application.withOwnFields(message));
       case "heartbeatAck":
-        return { ...message, body: this.#completedAck(body) };
+        return application.withOwnFields(message);
       case "voteResponse":
         return { ...message, body: handovers.withSafeWaiver(body) };
       default:
@@ -300,41 +279,30 @@ export class Driver {
     }
   }
 
-  #completedAck(ack: HeartbeatAck): HeartbeatAck {
-    const { memory, typed } = this.#parts;
-    if (ack.status === undefined) return ack;
-    const status = {
-      ...ack.status,
-      ...(memory !== null && { memoryPercent: memory.lastPercent }),
-      ...typed?.statusFields(ack.status),
-    };
-    return { ...ack, status, priority: typed?.yieldsPriority === true ? 0 : ack.priority };
-  }
-
   #apply(entries: readonly Entry[]): void {
-    const { host, snapshots, leaderChanges } = this.#parts;
+    const { snapshots, leaderChanges } = this.#parts;
     // Entries are applied in short slices, so a long one is a slow command of the state machine, and no overload.
     leaderChanges?.endWork();
-    host.apply(entries);
+    this.#deps.stateMachine.apply(entries);
     leaderChanges?.beginWork();
     this.#hasApplied = true;
     snapshots.applied();
   }
 
   /**
-   * Reports applied entries to the core within the same drain, which saves one event-loop turn per commit. Entries that
+   * Reports applied entries to the core within the same batch, which saves one event-loop turn per commit. Entries that
    * the core hands over in response, and entries that the state machine had no time for, are reported in the next
-   * drain, so that a long backlog cannot delay heartbeats.
+   * batch, so that a long backlog cannot delay heartbeats.
    */
   #takeApplied(nowMs: number): void {
-    const { host } = this.#parts;
-    if (host.isBehind) this.#apply([]);
+    const { stateMachine } = this.#deps;
+    if (stateMachine.isBehind) this.#apply([]);
     if (!this.#hasApplied) return;
     this.#hasApplied = false;
-    this.#step({ type: "applied", index: host.appliedIndex }, nowMs);
-    if (!this.#hasApplied && !host.isBehind) return;
+    this.#step({ type: "applied", index: stateMachine.appliedIndex }, nowMs);
+    if (!this.#hasApplied && !stateMachine.isBehind) return;
     this.#hasApplied = false;
-    this.#inbox.push({ type: "applied", index: host.appliedIndex });
+    this.#inbox.push({ type: "applied", index: stateMachine.appliedIndex });
   }
 
   #announceWhenDurable(announcement: Announcement, event: Event, nowMs: number): void {
@@ -355,25 +323,23 @@ export class Driver {
     this.#counters.recordChange(from, to, cause);
     if (to.role !== "leader") {
       this.#parts.handovers.leadershipLost();
-      this.#parts.requests.leadershipLost(to.leader, this.#parts.admission.reads);
+      this.application.leadershipLost(to.leader);
     }
     this.#deps.observer.onAnnounce({ type: "announce", from, to, cause });
   }
 
   /**
-   * Opens or closes the client listener. Only the leader serves clients, but a candidate listens already because it is
-   * about to win unless its disk is stalled. A leader stops listening once it hands over leadership.
+   * Tells the application whether to serve. Only the leader does, but a candidate begins already because it is about to
+   * win unless its disk is stalled. A leader stops once it hands over leadership.
    */
-  #updateListener(): void {
-    const { listener, state, clock } = this.#deps;
+  #updateServing(): void {
+    const { state, clock } = this.#deps;
     const { name } = state.role;
     const mayWin = name === "candidate" && !diskIsStalled(state, clock.nowMs());
-    const isOpen = mayWin || (name === "leader" && !hasSentTimeoutNow(state));
-    if (isOpen === this.#isListening) return;
-    this.#isListening = isOpen;
-    const latencyMs = (): number => commitLatencyMs(state, clock.nowMs());
-    if (isOpen) listener.open((request, respond, enqueue) => this.request(request, respond, enqueue), latencyMs);
-    else listener.close();
+    const isServing = mayWin || (name === "leader" && !hasSentTimeoutNow(state));
+    if (isServing === this.#isServing) return;
+    this.#isServing = isServing;
+    this.application.setServing(isServing);
   }
 
   // The node stops.
@@ -424,7 +390,7 @@ export class Driver {
   }
 
   #halt(event: Event, error: GraftError | null): void {
-    const { persister, diskSpace, memory, handovers, requests, coordinator, leaderChanges } = this.#parts;
+    const { persister, diskSpace, handovers, application, leaderChanges } = this.#parts;
     const { clock, observer } = this.#deps;
     const nowMs = clock.nowMs();
     leaderChanges?.beforeStep();
@@ -437,14 +403,11 @@ export class Driver {
       this.#announce(effect);
       emitWhy?.();
     }
-    this.#updateListener();
+    this.#updateServing();
     leaderChanges?.close();
-    this.#deps.applyObserver?.close();
     diskSpace.stop();
-    memory?.close();
     handovers.close();
-    requests.close();
-    coordinator.poll(); // The node no longer leads, so this refuses the held queries.
+    application.close();
   }
 
   /** Closes the transport and the storage independently, and notifies the observer even if either fails to close. */
@@ -482,11 +445,6 @@ export class Driver {
       detector: transport.detector,
       nowMs: clock.nowMs(),
     });
-  }
-
-  /** Null if the node does not measure its memory. */
-  get memory(): MemoryUsage | null {
-    return this.#parts.memory?.usage ?? null;
   }
 
   /**
@@ -541,7 +499,7 @@ export class Driver {
     log.info({ member }, "adding a node that has requested to join");
     this.#inbox.push({
       type: "changeMembers",
-      requestId: this.#parts.nextRequestId(),
+      requestId: this.#deps.nextRequestId(),
       change: { type: "add", member },
     });
   }
@@ -575,51 +533,6 @@ export class Driver {
    */
   takeSnapshot(): void {
     if (this.#stopping === null) this.#parts.snapshots.takeNow();
-  }
-
-  /**
-   * Supplies the snapshot for a backup, on a leader or a follower. It holds every write that was acknowledged before it
-   * was requested, because it covers the index of a linearizable read (thesis 6.4). A node that is cut off, or a leader
-   * that was deposed, supplies none.
-   */
-  get snapshotSupplier(): SnapshotSupplier {
-    const { snapshots, admission } = this.#parts;
-    return {
-      get writtenBytes() {
-        return snapshots.writtenBytes;
-      },
-      pinCurrent: async () => {
-        const read = await new Promise<ClientResponse>((respond) =>
-          this.#stopping === null ? admission.readIndex(respond) : respond(STOPPED),
-        );
-        if (read.type === "ok") return snapshots.pinCovering(read.index);
-        throw new GraftError(read.code === "NODE_STOPPED" ? read.code : "NOT_LEADER", read.message);
-      },
-    };
-  }
-
-  get operatorHost(): OperatorHost {
-    const { admission } = this.#parts;
-    const ifLeading = (respond: Respond, serve: () => void): void =>
-      this.#stopping === null && this.#deps.state.role.name === "leader"
-        ? serve()
-        : respond(refused("notLeader", null));
-    return {
-      // A follower's read is confirmed too, but a follower knows no deadlines of leases and no load.
-      confirmLeader: (respond) => ifLeading(respond, () => admission.readIndex(respond)),
-      logCommand: (command, respond) => ifLeading(respond, () => admission.logCommand(command, respond)),
-    };
-  }
-
-  /** The index that the replicated state belongs to, or null while a snapshot is being restored. */
-  get stateIndex(): number | null {
-    const { host } = this.#parts;
-    return host.restoring === null ? host.appliedIndex : null;
-  }
-
-  /** Returns a hash of the replicated state. The hash is equal on all nodes that have applied the same entries. */
-  stateHash(): Promise<StateHash> {
-    return hashOf(this.#parts.host, this.#deps.clock);
   }
 
   /**

@@ -1,22 +1,22 @@
 /**
- * Queues a node's events and hands them to the driver in batches. Handling one batch is called a drain. The inbox also
- * owns the single timer for the driver's deadlines.
+ * Queues a node's events and hands them to the driver in batches. It also owns the single timer
+ * for the driver's deadlines.
  *
  * Invariants:
- * - A drain reads the clock after it takes its events, so no event is newer than `nowMs`.
+ * - The clock is read after the events of a batch are taken, so no event is newer than `nowMs`.
  * - The driver checks its deadline only after it has handled the queued events. Otherwise a pause of the process would
  *   start an election although heartbeats are waiting.
  * - A deadline counts only if it had passed when the timer fired (`firedAtMs`). A pause can also occur between the
- *   timer and the drain, and messages that arrived during that pause may still be unread.
+ *   timer and the batch, and messages that arrived during that pause may still be unread.
  */
 
 import type { Clock, Timer } from "../../platform/clock.ts";
 import type { ServerState } from "../core/state.ts";
 
-export interface Drained<Event> {
+export interface Batch<Event> {
   readonly events: readonly Event[];
   readonly nowMs: number;
-  /** The time at which the timer fired, or null if it has not fired since the previous drain. */
+  /** The time at which the timer fired, or null if it has not fired since the previous batch. */
   readonly firedAtMs: number | null;
 }
 
@@ -31,9 +31,9 @@ export function isWakeDue({ wakeAtMs, role }: ServerState, firedAtMs: number, no
 
 export class Inbox<Event> {
   readonly #clock: Clock;
-  readonly #drain: (drained: Drained<Event>) => void;
+  readonly #handle: (batch: Batch<Event>) => void;
   #events: Event[] = [];
-  #isDrainRequested = false;
+  #isBatchRequested = false;
   #firedAtMs: number | null = null;
   #timer: Timer | null = null;
   #timerAtMs = Number.POSITIVE_INFINITY;
@@ -41,20 +41,20 @@ export class Inbox<Event> {
   #deadlineMs = Number.POSITIVE_INFINITY;
   #isStopped = false;
 
-  constructor(clock: Clock, drain: (drained: Drained<Event>) => void) {
+  constructor(clock: Clock, handle: (batch: Batch<Event>) => void) {
     this.#clock = clock;
-    this.#drain = drain;
+    this.#handle = handle;
   }
 
   push(event: Event): void {
     if (this.#isStopped) return;
     this.#events.push(event);
-    this.requestDrain();
+    this.requestBatch();
   }
 
-  requestDrain(): void {
-    if (this.#isDrainRequested) return;
-    this.#isDrainRequested = true;
+  requestBatch(): void {
+    if (this.#isBatchRequested) return;
+    this.#isBatchRequested = true;
     this.#clock.afterInput(() => this.#take());
   }
 
@@ -71,21 +71,21 @@ export class Inbox<Event> {
     if (!this.#isStopped && atMs !== Number.POSITIVE_INFINITY) this.#arm(Math.max(atMs, nowMs));
   }
 
-  /** Stops all further drains. */
+  /** Stops all further batches. */
   stop(): void {
     this.#isStopped = true;
     this.#timer?.cancel();
   }
 
   #take(): void {
-    this.#isDrainRequested = false;
+    this.#isBatchRequested = false;
     if (this.#isStopped) return;
     const events = this.#events;
     this.#events = [];
     const nowMs = this.#clock.nowMs();
     const firedAtMs = this.#firedAtMs;
     this.#firedAtMs = null;
-    this.#drain({ events, nowMs, firedAtMs });
+    this.#handle({ events, nowMs, firedAtMs });
   }
 
   #arm(atMs: number): void {
@@ -93,7 +93,7 @@ export class Inbox<Event> {
     this.#timer = this.#clock.at(atMs, () => this.#timerFired());
   }
 
-  /** Requests a drain, or sets the timer again if the deadline has moved later in the meantime. */
+  /** Requests a batch, or sets the timer again if the deadline has moved later in the meantime. */
   #timerFired(): void {
     this.#timer = null;
     if (this.#isStopped) return;
@@ -103,6 +103,6 @@ export class Inbox<Event> {
       return;
     }
     this.#firedAtMs = nowMs;
-    this.requestDrain();
+    this.requestBatch();
   }
 }

@@ -9,5 +9,5 @@ export interface DepartureHost {
    */
   removeMember(member: Member, timeoutMs: number, isWanted?: () => boolean): Promise<void>;
   /** Calls `action` once the application's work has been drained. */
-  afterDrain(action: () => Promise<void>): Promise<void>;
+  afterBatch(action: () => Promise<void>): Promise<void>;
 }

@@ -3,7 +3,7 @@
  * leader-change recorder implements it. An observer may read the core's state, but must not change it.
  */
 
-import type { Collection } from "../../service/ports/memory.ts";
+import type { Collection } from "../../platform/memory-reading.ts";
 import type { Effect } from "../core/effect.ts";
 import type { Event } from "../core/event.ts";
 

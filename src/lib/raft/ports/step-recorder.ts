@@ -1,6 +1,8 @@
-/** The interface through which the driver records the core's steps for replay. The flight recorder implements it. */
+/** The interfaces through which the driver shows the core's steps: to the flight recorder, and to the dashboard. */
+
 import type { Effect } from "../core/effect.ts";
 import type { Event } from "../core/event.ts";
+import type { Message } from "../core/message.ts";
 
 /** The error that stopped the node. */
 export interface RecordedFailure {
@@ -19,4 +21,11 @@ export interface StepRecorder {
    * @throws GraftError NOT_RECORDING or RECORDING_NOT_WRITTEN
    */
   dump(fault: RecordedFailure | null, file: string | null): Promise<string>;
+}
+
+/** Observes a node's steps and messages. It must not change them, and must not throw. */
+export interface StepTracer {
+  /** Called after the core has handled `event`, and before its `effects` are performed. */
+  stepped(event: Event, effects: readonly Effect[]): void;
+  sent(message: Message): void;
 }

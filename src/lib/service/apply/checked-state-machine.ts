@@ -10,16 +10,11 @@
  * - Any error in `snapshot` reaches the reader of the stream as SNAPSHOT_FAILED. The state is still valid.
  * - An error in `restore` becomes SNAPSHOT_UNREADABLE, so that it is not mistaken for a disk failure.
  */
+
 import { types } from "node:util";
 import { causedError, type GraftError, isGraftError } from "../../errors.ts";
+import type { SnapshotStream } from "../../raft/ports/application.ts";
 import type { StateMachine } from "../ports/state-machine.ts";
-
-/**
- * A snapshot in progress. A caller that does not read it to the end must call `return`, even if it has read nothing.
- */
-export interface SnapshotStream extends AsyncIterableIterator<Uint8Array> {
-  return(): Promise<IteratorResult<Uint8Array>>;
-}
 
 const DONE = { done: true, value: undefined } as const;
 

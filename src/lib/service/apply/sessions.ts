@@ -21,7 +21,9 @@
 
 import { GraftError, reasonError } from "../../errors.ts";
 import type { Index } from "../../raft/core/types.ts";
+import type { SnapshotStream } from "../../raft/ports/application.ts";
 import { type ClientResponse, failureResponse } from "../ports/client-listener.ts";
+import type { StateMachine } from "../ports/state-machine.ts";
 import {
   DEFAULT_NAMESPACE,
   isKvFormat,
@@ -31,14 +33,9 @@ import {
   type StoreBacklog,
   unknownNamespace,
 } from "../ports/store.ts";
-import {
-  hasReplicatedState,
-  looksTyped,
-  type OwnStateMachine,
-  type StartRule,
-  type TypedState,
-} from "../ports/typed-machine.ts";
-import { CheckedStateMachine, type SnapshotStream } from "./checked-state-machine.ts";
+import { looksTyped, typedMachineOf } from "../typed-machine/recognition.ts";
+import type { TypedMachine } from "../typed-machine/typed-machine.ts";
+import { CheckedStateMachine } from "./checked-state-machine.ts";
 import {
   type CommandEnvelope,
   decodeEnvelope,
@@ -52,11 +49,17 @@ import { encodeSessions, encodeStore, SectionReader, type SnapshotVersion } from
 
 const NOTHING = new Uint8Array();
 
+/** Decides from which entry on a log belongs to a typed state machine. A node without the module needs this too. */
+export interface StartRule {
+  /** Whether the machine starts with `entry`, which holds a command that looks typed. It may throw to stop the node. */
+  startsWith(entry: Uint8Array, index: Index, hasModule: boolean): boolean;
+}
+
 export class Sessions {
   /** The application's state machine, if it has one. */
   readonly #own: CheckedStateMachine | null;
   /** The same machine, if it is a typed one. */
-  readonly #typed: TypedState | null;
+  readonly #typed: TypedMachine | null;
   /** Stands in for the state machine while none has started. */
   readonly #keys: CheckedStateMachine;
   readonly #store: ReplicatedStore;
@@ -71,9 +74,9 @@ export class Sessions {
   /** Until `followLog`, every typed command starts the machine. */
   #startRule: StartRule = { startsWith: (_entry, _index, hasModule) => hasModule };
 
-  constructor(stateMachine: OwnStateMachine | null, store: ReplicatedStore) {
+  constructor(stateMachine: StateMachine | null, store: ReplicatedStore) {
     this.#own = stateMachine && new CheckedStateMachine(stateMachine);
-    this.#typed = stateMachine?.commandNames ?? null;
+    this.#typed = typedMachineOf(stateMachine);
     this.#keys = new CheckedStateMachine(store.kv);
     this.#store = store;
     this.#started = this.#typed?.hasCommands === false ? null : this.#own;
@@ -208,7 +211,7 @@ export class Sessions {
     const start = await reader.peek();
     const isOfMachine = !this.servesKeys || (start !== null && (version > 1 || looksTyped(start)));
     // Such a snapshot comes from a node of an older release that was started without the module.
-    if (!isOfMachine && this.#typed !== null && hasReplicatedState(this.#typed)) throw unrestorable(LACKS_MACHINE);
+    if (!isOfMachine && this.#typed?.hasReplicatedState) throw unrestorable(LACKS_MACHINE);
     this.#started = isOfMachine ? this.#own : null;
     this.#hasKeys = !isOfMachine && version === 1;
     if (isOfMachine && this.#started === null) throw unrestorable(`it holds the data of a state machine, ${NO_MODULE}`);
@@ -222,7 +225,7 @@ export class Sessions {
     if (this.#startRule.startsWith(bytes, index, this.#typed !== null)) this.#start();
   }
 
-  #start(): TypedState {
+  #start(): TypedMachine {
     if (this.#typed === null)
       throw new Error(`the cluster has a typed state machine, ${this.#own === null ? NO_MODULE : OTHER_MODULE}`);
     this.#started = this.#own;

@@ -17,11 +17,11 @@ import { GraftError, isGraftError, reasonOf } from "../../errors.ts";
 import type { Clock } from "../../platform/clock.ts";
 import { type Entry, entryBytes } from "../../raft/core/entry.ts";
 import type { Index, Term } from "../../raft/core/types.ts";
+import type { Applied, ReplicatedState, SnapshotStream } from "../../raft/ports/application.ts";
 import { type ClientResponse, failureResponse } from "../ports/client-listener.ts";
 import type { ApplyObserver } from "../ports/divergence.ts";
 import { DEFAULT_NAMESPACE, type StoreBacklog } from "../ports/store.ts";
 import type { AppliedBlocks } from "./applied-blocks.ts";
-import type { SnapshotStream } from "./checked-state-machine.ts";
 import { decodeEnvelope, type WriteRequest } from "./envelope.ts";
 import type { Sessions } from "./sessions.ts";
 import type { SlowCalls } from "./slow-calls.ts";
@@ -33,19 +33,13 @@ const BACKLOG_MS = 5;
 /** At most this many entries pass a backlog. It is therefore empty now and then, which a snapshot waits for. */
 const PASSING_ENTRIES_MAX = 4096;
 
-/** The last applied index, and the bytes applied since the node started. */
-export interface Applied {
-  readonly index: Index;
-  readonly bytes: number;
-}
-
 /** The requests that wait for entries to be applied. */
 interface WaitingRequests {
   executed(index: Index, term: Term, response: ClientResponse): void;
   applied(index: Index): void;
 }
 
-export class StateMachineHost {
+export class StateMachineHost implements ReplicatedState {
   readonly #stateMachine: Sessions;
   readonly #requests: WaitingRequests;
   readonly #clock: Pick<Clock, "nowMs">;

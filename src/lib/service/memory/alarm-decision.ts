@@ -1,15 +1,8 @@
-/**
- * Decides for one term when the leader raises and ends the memory alarm. Only voters count, because the cluster
- * survives the loss of a learner.
- *
- * Invariant: the alarm ends only on evidence. A voter that is silent or still replays its log may be the one that
- * is short of memory, so the leader waits for its report. The wait is limited, because a cluster must accept
- * writes with a minority down.
- */
 import { isResponsive } from "../../raft/core/contact.ts";
 import { isVoter } from "../../raft/core/quorum.ts";
 import { configurationIn, type Leader, type ServerState } from "../../raft/core/state.ts";
 import type { NodeId } from "../../raft/core/types.ts";
+import { serviceStatusOf } from "../ports/message-fields.ts";
 
 const RAISE_PERCENT = 100;
 /** The alarm ends when every voter has stayed below END_PERCENT for CALM_MS. */
@@ -59,7 +52,8 @@ export class AlarmDecision {
     return [
       { id: this.#state.self.id, percent: ownPercent, isComplete: true },
       ...followers.map((progress) => {
-        const { member, status } = progress;
+        const { member } = progress;
+        const status = serviceStatusOf(progress);
         return status !== undefined && isResponsive(this.#state, progress, nowMs)
           ? { id: member.id, percent: status.memoryPercent ?? 0, isComplete: !status.isReplaying }
           : { id: member.id, percent: 0, isComplete: false };

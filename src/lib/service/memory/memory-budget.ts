@@ -7,7 +7,9 @@
  * allocator keeps freed memory for later. Both are therefore corrected by the change in what the node is known to hold:
  * its store and its log. So deleting keys counts at once, even if the node is then too idle to collect them.
  */
-import type { Footprint, MemoryReading } from "../ports/memory.ts";
+
+import type { MemoryReading } from "../../platform/memory-reading.ts";
+import type { Footprint } from "../ports/memory.ts";
 
 /** From 80% on, V8 ends a thread whose collections free too little. */
 const HEAP_SHARE = 0.7;

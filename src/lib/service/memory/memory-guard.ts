@@ -15,20 +15,13 @@
 
 import { fitEntryPages } from "../../platform/entry-pages.ts";
 import type { Logger } from "../../platform/log.ts";
+import type { Collection, MemoryMeter, OpenMemoryMeter } from "../../platform/memory-reading.ts";
 import { isResponsive } from "../../raft/core/contact.ts";
 import { enabledFeatureLevel } from "../../raft/core/extensions/feature-level.ts";
 import type { ServerState } from "../../raft/core/state.ts";
 import { FEATURE_LEVEL_FLOOR, type NodeId } from "../../raft/core/types.ts";
-import type { SnapshotManager } from "../../raft/driver/snapshots/snapshot-manager.ts";
-import {
-  type Collection,
-  type Footprint,
-  type GuardedStore,
-  MEMORY_WARNING_PERCENT,
-  type MemoryMeter,
-  type MemoryUsage,
-  type OpenMemoryMeter,
-} from "../ports/memory.ts";
+import type { SnapshotControl } from "../../raft/ports/application.ts";
+import { type Footprint, type GuardedStore, MEMORY_WARNING_PERCENT, type MemoryUsage } from "../ports/memory.ts";
 import type { LeaderCommand } from "../ports/store.ts";
 import { AlarmDecision } from "./alarm-decision.ts";
 import { MemoryBudget } from "./memory-budget.ts";
@@ -56,7 +49,7 @@ export interface MemoryGuardPorts {
 
 export interface MemoryGuardDeps extends MemoryGuardPorts {
   readonly state: ServerState;
-  readonly snapshots: Pick<SnapshotManager, "sinceLatest" | "latestBytes" | "takeOverdue">;
+  readonly snapshots: Pick<SnapshotControl, "sinceLatest" | "latestBytes" | "takeOverdue">;
   readonly log: Logger;
   readonly onCollection: (collection: Collection) => void;
 }

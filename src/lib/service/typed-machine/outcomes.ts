@@ -39,12 +39,3 @@ export interface OutcomeRun {
   /** Moves on to the state after an outcome that fits, and returns what must be logged. */
   append(outcome: CommandOutcome, term: Term): OutcomeEntries;
 }
-
-export interface OutcomeMachine {
-  /** About the size of the state as JSON. It is known from the first outcome on. */
-  readonly stateBytes: number;
-  /** Returns the entries of the first outcome, which holds the whole applied state. */
-  firstOutcome(term: Term): OutcomeEntries;
-  /** Begins a run at the applied state. Call this only after the first outcome. */
-  beginRun(): OutcomeRun;
-}

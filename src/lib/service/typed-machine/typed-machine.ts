@@ -2,19 +2,20 @@
  * Runs a user's `MachineDefinition` behind the `StateMachine` interface, whose commands and results are bytes.
  *
  * Only the leader runs a command (`outcome-run.ts`), and every node applies its outcome (`outcome-chain.ts`). `apply`
- * runs the commands that a log from below feature level 4 holds (`typed-machine/migration`).
+ * runs the commands that a log from below feature level 4 holds (`cluster/migration`).
  *
  * Invariant: `apply` throws, and so stops the node, only for a well-formed command whose name this node does not
  * know, which fails for a reason that depends on the host, or which needs the Immer drafts of older releases. Other
  * nodes may execute that command, so skipping it would make the states differ.
  */
+
 import { invalidOption, reasonOf } from "../../errors.ts";
 import type { Index, Term } from "../../raft/core/types.ts";
+import type { StateMachine } from "../ports/state-machine.ts";
 import { announcementOf, hashOfName } from "./announcement.ts";
 import { type CommandEffect, type Handler, rejected, runMachineCommand, runQuery } from "./calls.ts";
-import type { CommandNames, NamedStateMachine } from "./command-names.ts";
 import type { InputSchema, MachineDefinition } from "./definition.ts";
-import { type CallKind, decodeCall, decodeInUse, encodeMachineResult } from "./format.ts";
+import { type CallKind, decodeCall, decodeInUse, encodeMachineResult, type Problem } from "./format.ts";
 import { OutcomeChain } from "./outcome-chain.ts";
 import { ChainRun, firstOutcome, type RunCommand } from "./outcome-run.ts";
 import type { OutcomeEntries, OutcomeId, OutcomeRun } from "./outcomes.ts";
@@ -34,7 +35,10 @@ const hostFailure = (name: string, cause: unknown): string =>
 const needsImmer = (name: string): string =>
   `the logged command ${JSON.stringify(name)} passes the state to Immer, which only graft-ts 0.18 and older can run again. Run 0.18 until graft status no longer says that the state machine logs commands, and upgrade then`;
 
-export class TypedMachine implements NamedStateMachine, CommandNames {
+export class TypedMachine implements StateMachine {
+  /** `typedMachineOf` looks for this. */
+  readonly isTyped = true;
+  /** The names that this node knows, in the short form that its heartbeat acknowledgements carry. */
   readonly announcement: string;
   readonly hasCanonicalSnapshots = true;
   readonly #commands: ReadonlyMap<string, Handler>;
@@ -62,30 +66,37 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
     this.#chain = new OutcomeChain(containers.copyOf(canonicalJson("state", state)), containers);
   }
 
-  get commandNames(): CommandNames {
-    return this;
-  }
-
+  /** The applied state. It is immutable, so each change gives another object. */
   get state(): Json {
     return this.#chain.state;
   }
 
+  /** Whether the state is the work of logged commands, as below feature level 4. The first outcome ends that. */
   get hasCommands(): boolean {
     return this.#inUse.size > 0;
   }
 
+  /** Whether the first outcome has been applied. */
   get hasOutcomes(): boolean {
     return this.#chain.hasBegun;
   }
 
+  /** Whether the log has produced the state. Until then each node has what its own `initial` has returned. */
+  get hasReplicatedState(): boolean {
+    return this.hasOutcomes || this.hasCommands;
+  }
+
+  /** The index of the first outcome if commands were logged before it, and otherwise 0. */
   get commandsEndIndex(): Index {
     return this.#chain.commandsEndIndex;
   }
 
+  /** About the size of the state as JSON. It is known from the first outcome on. */
   get stateBytes(): number {
     return this.#chain.stateBytes;
   }
 
+  /** Returns the applied state as bytes, which are the same for equal states on all nodes. */
   stateChunks(): Iterator<Uint8Array> {
     return writeSnapshot({ state: this.state, inUse: [], chain: null });
   }
@@ -110,6 +121,7 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
     return effect.result;
   }
 
+  /** Begins a run at the applied state. Call this only after the first outcome. */
   beginRun(): OutcomeRun {
     return new ChainRun(
       this.#chain,
@@ -118,6 +130,7 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
     );
   }
 
+  /** Returns the entries of the first outcome, which holds the whole applied state. */
   firstOutcome(term: Term): OutcomeEntries {
     return firstOutcome(this.state, [...this.#inUse], this.#nextId(term));
   }
@@ -126,10 +139,12 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
     this.#chain.addPart(part);
   }
 
+  /** Whether a logged outcome was computed on the applied state, and all its parts were applied. */
   fits(outcome: Uint8Array): boolean {
     return this.#chain.fits(outcome);
   }
 
+  /** Applies an outcome that fits, and returns its result. */
   applyOutcome(outcome: Uint8Array, index: Index): Uint8Array {
     const result = this.#chain.apply(outcome, index);
     if (this.hasCommands) this.#inUse.clear();
@@ -155,16 +170,19 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
     this.#inUse = new Set(inUse);
   }
 
-  nameOf(command: Uint8Array): ReturnType<CommandNames["nameOf"]> {
+  /** Returns the name of a client's command, or the reason why the bytes are not a command. */
+  nameOf(command: Uint8Array): { readonly name: string } | Problem {
     return decodeCall("command", command);
   }
 
+  /** Returns the name of the handler that runs a call, or undefined if this node has none for it. */
   handlerOf(kind: CallKind, bytes: Uint8Array): string | undefined {
     const call = decodeCall(kind, bytes);
     const handlers = kind === "command" ? this.#commands : this.#queries;
     return "name" in call && handlers.has(call.name) ? call.name : undefined;
   }
 
+  /** Returns a function that reports whether an announcement contains `name`. */
   matcher(name: string): (announcement: string) => boolean {
     const hash = this.#hashes.get(name) ?? hashOfName(name);
     return (announcement) => announcement.includes(hash);

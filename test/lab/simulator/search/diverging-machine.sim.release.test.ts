@@ -37,7 +37,10 @@ async function objections({ readsClock, at }: { readsClock: boolean; at: "start"
   let answer: unknown = null;
   const reserve = (): void => {
     const command = Buffer.from(String(loop.nowMs));
-    cluster.leader?.driver?.request({ type: "propose", clientId: 0, sequence: 0, command }, (one) => (answer = one));
+    cluster.leader?.driver?.application.request(
+      { type: "propose", clientId: 0, sequence: 0, command },
+      (one) => (answer = one),
+    );
   };
   const unfinished = () => (answer === null ? "the reservation" : null);
   const workload = { operations: 0, start() {}, stop() {}, unfinished, [at]: reserve };

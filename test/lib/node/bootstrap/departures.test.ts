@@ -18,7 +18,7 @@ const codec = createFormationCodec("c", noKeys);
 function leave(removeMember: DepartureHost["removeMember"], { isSupervised = false, timeoutMs = 1_000 } = {}) {
   const clock = new VirtualClock();
   const cluster = { leader: "n1", deliver: (_to: string, receive: () => void, _body: FormedBody) => receive() };
-  const host: DepartureHost = { leader: () => cluster.leader, removeMember, afterDrain: (action) => action() };
+  const host: DepartureHost = { leader: () => cluster.leader, removeMember, afterBatch: (action) => action() };
   const ids = ["n1", "n2", "n3"];
   let attempts = 0;
   const nodes: Departures[] = ids.map((id) => {

@@ -66,14 +66,14 @@ describe("a member that is asked for a backup", () => {
     const commit = async (): Promise<number> => {
       let index = 0;
       const request = { type: "propose", clientId: 0, sequence: 0, command: Uint8Array.of(1) } as const;
-      leader.driver.request(request, (response) => (index = response.type === "ok" ? response.index : 0));
+      leader.driver.application.request(request, (response) => (index = response.type === "ok" ? response.index : 0));
       await rig.pass(10);
       expect(index).toBeGreaterThan(0);
       return index;
     };
     /** Asks a node to pin a current snapshot for a backup. Resolves to the snapshot's index, or to the error code. */
     const pin = ({ driver }: Instance): Promise<number | string> =>
-      driver.snapshotSupplier.pinCurrent().then(
+      driver.application.snapshotSupplier.pinCurrent().then(
         ({ meta }) => meta.last.index,
         ({ code }) => code,
       );

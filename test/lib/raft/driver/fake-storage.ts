@@ -7,7 +7,7 @@ import { GraftError } from "../../../../src/lib/errors.ts";
 import type { Entry } from "../../../../src/lib/raft/core/entry.ts";
 import type { HardState, LogPosition } from "../../../../src/lib/raft/core/types.ts";
 import type { Recovered, Storage, StorageBatch } from "../../../../src/lib/raft/ports/storage.ts";
-import type { CommandsRecord } from "../../../../src/lib/service/ports/typed-machine.ts";
+import type { CommandsRecord } from "../../../../src/lib/service/ports/commands-file.ts";
 import { MemorySnapshots } from "./memory-snapshots.ts";
 
 /** The stored state from which a node starts: that of a new folder, or what has survived a power cut. */

@@ -42,7 +42,9 @@ const propose = ({ listener }: Instance, text: string): ClientResponse[] =>
 
 /** Sends a linearizable read to a node, and collects the answer in `answers`. */
 const count = ({ driver }: Instance, answers: ClientResponse[]): void =>
-  driver.request({ type: "read", consistency: "linearizable", query: utf8("count") }, (answer) => answers.push(answer));
+  driver.application.request({ type: "read", consistency: "linearizable", query: utf8("count") }, (answer) =>
+    answers.push(answer),
+  );
 
 async function acknowledged({ rig }: Cluster, leader: Instance, texts: readonly string[]): Promise<void> {
   const answers = texts.map((text) => propose(leader, text));

@@ -186,7 +186,10 @@ describe("a follower that needs entries that were compacted", () => {
     await cluster.converge();
     cluster.rig.isolated.add(old.id);
     for (let i = 0; i < 5_000; i++)
-      old.driver.request({ type: "propose", clientId: 0, sequence: 0, command: utf8(`never${i}`) }, () => undefined);
+      old.driver.application.request(
+        { type: "propose", clientId: 0, sequence: 0, command: utf8(`never${i}`) },
+        () => undefined,
+      );
     await cluster.rig.pass(5);
     const restart = cluster.crash(old.id);
     const leader = await cluster.elect();

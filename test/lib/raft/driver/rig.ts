@@ -9,6 +9,7 @@ import { createHash } from "node:crypto";
 import type { GraftError } from "../../../../src/lib/errors.ts";
 import type { Clock, WallClock } from "../../../../src/lib/platform/clock.ts";
 import type { Logger } from "../../../../src/lib/platform/log.ts";
+import type { OpenMemoryMeter } from "../../../../src/lib/platform/memory-reading.ts";
 import type { Lease } from "../../../../src/lib/raft/core/effect.ts";
 import type { Body, FollowerStatus, Heartbeat, HeartbeatAck, Message } from "../../../../src/lib/raft/core/message.ts";
 import { initialState, type ServerState } from "../../../../src/lib/raft/core/state.ts";
@@ -22,20 +23,14 @@ import {
   type Timing,
 } from "../../../../src/lib/raft/core/types.ts";
 import { Driver } from "../../../../src/lib/raft/driver/driver.ts";
-import type {
-  Announcement,
-  DriverDeps,
-  DriverObserver,
-  LeaderWork,
-} from "../../../../src/lib/raft/driver/driver-deps.ts";
+import type { Announcement, DriverObserver, LeaderWork } from "../../../../src/lib/raft/driver/driver-deps.ts";
 import type { Storage } from "../../../../src/lib/raft/ports/storage.ts";
 import type { Transport } from "../../../../src/lib/raft/ports/transport.ts";
 import { Sessions } from "../../../../src/lib/service/apply/sessions.ts";
 import type { ClientRequest, ClientResponse } from "../../../../src/lib/service/ports/client-listener.ts";
-import type { OpenMemoryMeter } from "../../../../src/lib/service/ports/memory.ts";
-import type { CommandsRecord } from "../../../../src/lib/service/ports/typed-machine.ts";
-import { DriverPort } from "../../../../src/lib/service/typed-machine/cluster/typed-service.ts";
-import type { NamedStateMachine } from "../../../../src/lib/service/typed-machine/command-names.ts";
+import type { CommandsRecord } from "../../../../src/lib/service/ports/commands-file.ts";
+import { type Service, type ServiceDeps, serviceFor } from "../../../../src/lib/service/service.ts";
+import type { TypedMachine } from "../../../../src/lib/service/typed-machine/typed-machine.ts";
 import { Store } from "../../../../src/lib/store/store.ts";
 import { VirtualClock } from "../../../support/virtual-clock.ts";
 import { FakeListener } from "./fake-listener.ts";
@@ -68,7 +63,7 @@ export interface RigOptions {
   /** The feature level and lease duration that the node asks for. By default it asks for the cluster's. */
   readonly preferences?: Preferences;
   /** A typed state machine for the node. By default the node runs a `JournalMachine`, which records its commands. */
-  readonly typedMachine?: NamedStateMachine;
+  readonly typedMachine?: TypedMachine;
   readonly announcedByAll?: () => string;
   readonly hasRunWithoutMachine?: boolean;
   /** What an earlier run has stored of the members' commands. */
@@ -123,8 +118,8 @@ export interface DriverSpec extends Pick<RigOptions, "featureLevel" | "preferenc
   readonly storage: Storage;
   readonly listener: FakeListener;
   readonly stateMachine: Sessions;
-  readonly typedMachine?: DriverDeps["typedMachine"];
-  readonly memory?: DriverDeps["memory"];
+  readonly typed?: ServiceDeps["typed"];
+  readonly memory?: ServiceDeps["memory"];
   /** The number of entries between snapshots. By default no snapshots are taken. */
   readonly snapshotEvery?: number;
   /** The duration of the leader's lease. By default leases are off. */
@@ -149,7 +144,7 @@ export function makeDriver({
   preferences,
   ...overrides
 }: DriverSpec): {
-  driver: Driver;
+  driver: Driver<Service>;
   state: ServerState;
 } {
   const self = member(id);
@@ -171,10 +166,9 @@ export function makeDriver({
     ...(preferences && { preferences }),
   });
   const identity = { clusterName: "c", clusterId, nodeId: id, incarnation: self.incarnation };
-  return {
-    driver: new Driver({ state, identity, ...overrides, snapshotEvery, randomHex, coordinator: idleCoordinator }),
-    state,
-  };
+  const { stateMachine: sessions } = overrides;
+  const service = serviceFor({ ...overrides, state, clusterId, sessions, randomHex, coordinator: idleCoordinator });
+  return { driver: new Driver({ state, identity, ...overrides, snapshotEvery, ...service }), state };
 }
 
 export class Rig {
@@ -186,7 +180,7 @@ export class Rig {
   readonly store = new Store();
   readonly transport = new FakeTransport(this.journal);
   readonly state: ServerState;
-  readonly driver: Driver;
+  readonly driver: Driver<Service>;
   readonly announced: Announcement[] = [];
   readonly leases: (Lease | null)[] = [];
   readonly stopped: (GraftError | null)[] = [];
@@ -207,7 +201,7 @@ export class Rig {
       announcedByAll,
       hasRunWithoutMachine = false,
     } = options;
-    const names = options.typedMachine?.commandNames;
+    const { typedMachine: machine } = options;
     this.storage = new FakeStorage(newDisk(hardState), this.journal);
     this.storage.commandsFile.stored = options.storedCommands ?? null;
     const { driver, state } = makeDriver({
@@ -220,7 +214,7 @@ export class Rig {
       listener: this.clientListener,
       stateMachine: new Sessions(options.typedMachine ?? this.machine, this.store),
       memory: options.openMemoryMeter && { openMeter: options.openMemoryMeter, store: this.store },
-      typedMachine: names && ((host) => new DriverPort({ ...host, names, announcedByAll, hasRunWithoutMachine })),
+      typed: machine && { machine, commandsFile: this.storage.commandsFile, announcedByAll, hasRunWithoutMachine },
       snapshotEvery,
       leaseMs,
       clusterId,
@@ -269,7 +263,7 @@ export class Rig {
   /** Submits a client's request, which reaches the core at the next `clock.settle`. */
   request(request: ClientRequest): Requested {
     const requested: Requested = { answers: [] };
-    this.driver.request(request, (response) => requested.answers.push(response));
+    this.driver.application.request(request, (response) => requested.answers.push(response));
     return requested;
   }
 

@@ -35,8 +35,11 @@ async function cluster(syncMs: (number | (() => number))[], { delayMs = 2, prior
     for (let ms = 0; ms < forMs; ms += 100) {
       const fromMs = clock.nowMs();
       const into = (list) => (response) => response.type === "ok" && list.push(clock.nowMs() - fromMs);
-      leader()?.driver.request({ type: "propose", clientId: 0, sequence: 0, command: utf8("a") }, into(took.writes));
-      leader()?.driver.operatorHost.confirmLeader(into(took.reads));
+      leader()?.driver.application.request(
+        { type: "propose", clientId: 0, sequence: 0, command: utf8("a") },
+        into(took.writes),
+      );
+      leader()?.driver.application.operatorHost.confirmLeader(into(took.reads));
       clock.pass(100);
       each();
     }
@@ -214,7 +217,10 @@ describe("a leader with a fast disk, under load,", () => {
         syncMs.splice(0, times.length, ...times);
         load((2 + share) * times[2]);
         // This entry misses the sync that is running, so n3 needs a second one.
-        nodes[0].driver.request({ type: "propose", clientId: 0, sequence: 0, command: utf8("a") }, () => {});
+        nodes[0].driver.application.request(
+          { type: "propose", clientId: 0, sequence: 0, command: utf8("a") },
+          () => {},
+        );
         clock.settle();
         const done = nodes[0].driver.transferLeadership("n3");
         load(5 * times[2]);

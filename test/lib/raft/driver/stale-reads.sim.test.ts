@@ -10,7 +10,7 @@ type Node = Simulation["nodes"][number];
 function staleRead({ driver }: Node) {
   const answers: (number | string)[] = [];
   const query = encodeQuery({ type: "get", key: byteStringOf("key") });
-  driver.request({ type: "read", consistency: "stale", query, store: { waitMs: 0 } }, (answer) =>
+  driver.application.request({ type: "read", consistency: "stale", query, store: { waitMs: 0 } }, (answer) =>
     answers.push(answer.type === "ok" ? answer.index : answer.code),
   );
   return answers;
@@ -51,7 +51,7 @@ test(
     await kv.put("key", "1");
     const old = await sim.leader();
     const heals = sim.nodes.map(({ id }) => sim.cut(old.id, id));
-    for (let count = 0; count < 20; count++) old.driver.request({ type: "register" }, () => undefined);
+    for (let count = 0; count < 20; count++) old.driver.application.request({ type: "register" }, () => undefined);
     await sim.sleep(100);
     const { durableIndex } = old.state.log;
     old.die("kill");

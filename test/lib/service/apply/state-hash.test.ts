@@ -16,7 +16,7 @@ async function after(...commands: readonly string[]): Promise<Rig> {
 /** Computes the state hash, and calls `meanwhile` in each turn of the event loop until it is ready. */
 async function hashOf(rig: Rig, meanwhile = (): void => undefined): Promise<StateHash> {
   const computed: StateHash[] = [];
-  const done = rig.driver.stateHash().then((hash) => computed.push(hash));
+  const done = rig.driver.application.stateHash().then((hash) => computed.push(hash));
   while (computed.length === 0) {
     await new Promise((resolve) => setImmediate(resolve));
     meanwhile();

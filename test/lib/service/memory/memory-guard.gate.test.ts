@@ -65,7 +65,7 @@ test("a leader that exceeds its memory budget appends no memory alarm until the 
 test("a leader logs no command of the operator until the raise of the feature level is committed", async () => {
   const { rig } = await guarded({ featureLevel: 1, preferences: statusOf() });
   const answers: unknown[] = [];
-  rig.driver.operatorHost.logCommand(rig.store.memoryAlarmCommand("n2"), (answer) => answers.push(answer));
+  rig.driver.application.operatorHost.logCommand(rig.store.memoryAlarmCommand("n2"), (answer) => answers.push(answer));
   rig.clock.settle();
   expect([answers, loggedEntries(rig)]).toMatchObject([[{ code: "NOT_LEADER" }], []]);
 });

@@ -47,7 +47,7 @@ test("while a follower is loading a snapshot, a stale read is refused, and state
   const { rig, finish } = await restoring();
   const read = () => rig.request({ type: "read", consistency: "stale", query: Buffer.from("count") }).answers;
   expect(read()).toMatchObject([{ code: "OVERLOADED" }]);
-  const hash = rig.driver.stateHash();
+  const hash = rig.driver.application.stateHash();
   finish();
   expect(await hash).toMatchObject({ appliedIndex: 50 });
   expect(read()).toMatchObject([{ type: "ok", index: 50 }]);

@@ -11,7 +11,9 @@ import type { StoreRecorder } from "./store-record.ts";
 
 /** Hands a command to the leader, which may lose it. Returns false if there is no leader. */
 export function sendOperatorCommand({ leader }: SimulatedCluster, command: LoggedStoreCommand): boolean {
-  leader?.host?.input(() => leader.driver?.operatorHost.logCommand(loggedCommands.encode(command), () => undefined));
+  leader?.host?.input(() =>
+    leader.driver?.application.operatorHost.logCommand(loggedCommands.encode(command), () => undefined),
+  );
   return leader !== null;
 }
 

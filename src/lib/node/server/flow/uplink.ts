@@ -1,7 +1,7 @@
 /**
  * Measures how many bytes of a node's answers are still on their way to the NATS server. Heartbeats use the same
  * connection and wait behind those bytes, so further answers are built only while the window
- * (`raft/ports/flow-window.ts`) has room.
+ * (`platform/flow-window.ts`) has room.
  *
  * The server answers a ping when it has read everything before the ping. A ping after some answers therefore
  * acknowledges them.

@@ -5,11 +5,12 @@
  */
 
 import type { Index } from "../../../raft/core/types.ts";
+import type { SnapshotStream } from "../../../raft/ports/application.ts";
 import type { SnapshotStore } from "../../../raft/ports/snapshots.ts";
-import { CheckedStateMachine, type SnapshotStream } from "../../../service/apply/checked-state-machine.ts";
+import { CheckedStateMachine } from "../../../service/apply/checked-state-machine.ts";
 import type { StatePart } from "../../../service/ports/divergence.ts";
-import { hasReplicatedState } from "../../../service/ports/typed-machine.ts";
-import type { NamedStateMachine } from "../../../service/typed-machine/command-names.ts";
+import type { StateMachine } from "../../../service/ports/state-machine.ts";
+import { typedMachineOf } from "../../../service/typed-machine/recognition.ts";
 import type { Store } from "../../../store/store.ts";
 
 export interface ComparedState {
@@ -34,22 +35,22 @@ export interface ComparedReplica {
 
 export function comparedState(
   store: Store,
-  own: NamedStateMachine | null,
+  own: StateMachine | null,
   snapshots: Pick<SnapshotStore, "latest">,
 ): ComparedState {
   const captureStore = () => ["store", new CheckedStateMachine(store).snapshot()] as const;
   const isBusy = (): boolean => !store.backlog.isEmpty;
   if (own?.hasCanonicalSnapshots !== true)
     return { isWrittenInChunks: true, isBusy, capture: () => [captureStore()], bytes: () => store.footprint().bytes };
-  // Only a typed state machine has command names. Its snapshots are written by this library, a chunk at a time.
-  const isTypedMachine = own.commandNames !== undefined;
-  const isShared = (): boolean => own.commandNames === undefined || hasReplicatedState(own.commandNames);
+  const typed = typedMachineOf(own);
+  const isShared = (): boolean => typed === null || typed.hasReplicatedState;
   return {
-    isWrittenInChunks: isTypedMachine,
+    // The snapshots of a typed state machine are written by this library, a chunk at a time.
+    isWrittenInChunks: typed !== null,
     isBusy,
-    replacedAt: () => own.commandNames?.commandsEndIndex ?? 0,
+    replacedAt: () => typed?.commandsEndIndex ?? 0,
     capture: () =>
       isShared() ? [captureStore(), ["machine", new CheckedStateMachine(own).snapshot()]] : [captureStore()],
-    bytes: () => Math.max(store.footprint().bytes, own.commandNames?.stateBytes ?? 0, snapshots.latest?.bytes ?? 0),
+    bytes: () => Math.max(store.footprint().bytes, typed?.stateBytes ?? 0, snapshots.latest?.bytes ?? 0),
   };
 }

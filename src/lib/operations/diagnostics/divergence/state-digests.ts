@@ -4,10 +4,11 @@
  * Invariant: a digest is computed only from a state that belongs to one index, and never while a
  * snapshot is being restored.
  */
+
 import { createHash } from "node:crypto";
 import type { Clock } from "../../../platform/clock.ts";
 import type { Index } from "../../../raft/core/types.ts";
-import type { SnapshotStream } from "../../../service/apply/checked-state-machine.ts";
+import type { SnapshotStream } from "../../../raft/ports/application.ts";
 import type { StateDigest, StatePart } from "../../../service/ports/divergence.ts";
 import type { ComparedState } from "./compared-state.ts";
 import { DigestSchedule, type Occasion } from "./digest-schedule.ts";

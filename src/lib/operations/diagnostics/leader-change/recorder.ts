@@ -9,6 +9,7 @@
  */
 
 import type { Clock, Timer, WallClock } from "../../../platform/clock.ts";
+import type { Collection } from "../../../platform/memory-reading.ts";
 import type { ThreadMeter } from "../../../platform/thread-meter.ts";
 import { contactOf, isResponsive } from "../../../raft/core/contact.ts";
 import type { Effect, RoleStatus } from "../../../raft/core/effect.ts";
@@ -21,7 +22,6 @@ import { isVoter } from "../../../raft/core/quorum.ts";
 import { isCampaigning, type Leader, type ServerState } from "../../../raft/core/state.ts";
 import type { NodeId, Term } from "../../../raft/core/types.ts";
 import type { LeaderChangeObserver, NodeConditions, TransferBy } from "../../../raft/ports/leader-change.ts";
-import type { Collection } from "../../../service/ports/memory.ts";
 import type { EventBus } from "../event-bus.ts";
 import { BusyTime } from "./busy-time.ts";
 import { EventLoopMonitor, type OnEventLoopDelay } from "./event-loop-monitor.ts";

@@ -6,8 +6,9 @@ import type { Event } from "../../../raft/core/event.ts";
 import { lastPosition } from "../../../raft/core/log.ts";
 import type { Message } from "../../../raft/core/message.ts";
 import type { ServerState } from "../../../raft/core/state.ts";
+import type { StepTracer } from "../../../raft/ports/step-recorder.ts";
 import { addDuration, type Measurements, messageView, noMeasurements, Sampler, Stopwatch } from "./sampling.ts";
-import type { EntryView, StepTracer, StoreView, TraceRecord, Viewer } from "./views.ts";
+import type { EntryView, StoreView, TraceRecord, Viewer } from "./views.ts";
 
 export interface TraceRequest {
   /** The time on the tracer's clock that becomes time 0 in the records. */

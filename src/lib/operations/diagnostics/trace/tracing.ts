@@ -7,8 +7,9 @@
 import type { Event } from "../../../raft/core/event.ts";
 import type { Message } from "../../../raft/core/message.ts";
 import type { ServerState } from "../../../raft/core/state.ts";
+import type { StepTracer } from "../../../raft/ports/step-recorder.ts";
 import { type NodeTrace, NodeTracer, type TraceRequest } from "./node-tracer.ts";
-import type { EntryView, NodeView, StepTracer, Viewer } from "./views.ts";
+import type { EntryView, NodeView, Viewer } from "./views.ts";
 
 export interface TraceObserver {
   readonly id: string;

@@ -1,7 +1,6 @@
-/** The port through which the dashboard looks inside a node. All views are small, bounded, plain values. */
-import type { Effect, RoleName } from "../../../raft/core/effect.ts";
-import type { Event } from "../../../raft/core/event.ts";
-import type { Body, Message } from "../../../raft/core/message.ts";
+/** What the dashboard sees of a node. All views are small, bounded, plain values. */
+import type { RoleName } from "../../../raft/core/effect.ts";
+import type { Body } from "../../../raft/core/message.ts";
 import type { Index, NodeId, Term } from "../../../raft/core/types.ts";
 
 /** The core's state at one moment. Unlike a report, it may show a term and a vote that are not durable yet. */
@@ -136,11 +135,4 @@ export interface TraceRecord {
   readonly status?: "starting" | "down" | "removed";
   /** The record changes more than timers and indexes. Such records are never sampled away. */
   readonly isKey?: true;
-}
-
-/** Observes a node's steps and messages. It must not change them, and must not throw. */
-export interface StepTracer {
-  /** Called after the core has handled `event`, and before its `effects` are performed. */
-  stepped(event: Event, effects: readonly Effect[]): void;
-  sent(message: Message): void;
 }

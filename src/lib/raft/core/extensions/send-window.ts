@@ -13,7 +13,7 @@
  *
  * Entries that the follower has received wait only for its disk, and no longer count against the window.
  *
- * The round trip of the idle link is a minimum that is renewed by probing, as in BBR (`raft/ports/flow-window.ts`).
+ * The round trip of the idle link is a minimum that is renewed by probing, as in BBR (`platform/flow-window.ts`).
  *
  * The window decides when data is sent and never what is committed, so a wrong estimate costs only time.
  */

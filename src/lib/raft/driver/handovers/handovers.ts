@@ -138,7 +138,7 @@ export class Handovers implements DepartureHost {
     await this.changeMembers(change, timeoutMs, isWanted);
   }
 
-  afterDrain(action: () => Promise<void>): Promise<void> {
+  afterBatch(action: () => Promise<void>): Promise<void> {
     return this.#drain?.before(action) ?? action();
   }
 

@@ -21,13 +21,13 @@
 import { type GraftError, reasonError } from "../../../errors.ts";
 import type { Clock } from "../../../platform/clock.ts";
 import { inTimeSlices } from "../../../platform/time-slices.ts";
-import type { Applied, StateMachineHost } from "../../../service/apply/state-machine-host.ts";
 import type { Event } from "../../core/event.ts";
 import { configurationAt } from "../../core/log.ts";
 import type { InstallSnapshot, Message } from "../../core/message.ts";
 import { positionAt } from "../../core/snapshot.ts";
 import type { ServerState } from "../../core/state.ts";
 import type { Configuration, Index, LogPosition, NodeId, SnapshotMeta } from "../../core/types.ts";
+import type { Applied, ReplicatedState } from "../../ports/application.ts";
 import type { PinnedSnapshot, SnapshotSink, SnapshotStore } from "../../ports/snapshots.ts";
 import { isDamage, isDiskFull, isRecoverable } from "./snapshot-errors.ts";
 import { isWritingBehind, retryTimeMs, SnapshotPace } from "./snapshot-pace.ts";
@@ -65,7 +65,7 @@ export interface SnapshotHandlers extends Pick<Clock, "afterInput" | "nowMs"> {
 export class SnapshotManager {
   readonly #state: ServerState;
   readonly #store: SnapshotStore;
-  readonly #host: StateMachineHost;
+  readonly #stateMachine: ReplicatedState;
   readonly #pace: SnapshotPace;
   readonly #sender: SnapshotSender;
   readonly #receiver: SnapshotReceiver;
@@ -94,14 +94,14 @@ export class SnapshotManager {
   constructor(
     state: ServerState,
     store: SnapshotStore,
-    host: StateMachineHost,
+    stateMachine: ReplicatedState,
     every: number,
     handlers: SnapshotHandlers,
     chunkBytesMax = SNAPSHOT_CHUNK_BYTES,
   ) {
     this.#state = state;
     this.#store = store;
-    this.#host = host;
+    this.#stateMachine = stateMachine;
     this.#handlers = handlers;
     this.#pace = new SnapshotPace(every, { index: store.latest?.last.index ?? 0, bytes: store.latest?.bytes ?? 0 });
     this.#sender = new SnapshotSender({
@@ -111,7 +111,7 @@ export class SnapshotManager {
       enqueue: (work) => this.#enqueue(work),
       nowMs: () => handlers.nowMs(),
       send: (message) => handlers.send(message),
-      progressed: () => this.#pace.sent(host.applied),
+      progressed: () => this.#pace.sent(stateMachine.applied),
       isReadable: (snapshot) => !this.#unreadable.has(snapshot),
       readFailed: (snapshot, error) => this.#sendFailed(snapshot, error),
     });
@@ -121,7 +121,7 @@ export class SnapshotManager {
       push: (event) => handlers.push(event),
       received: (snapshot) => {
         this.#clearFailures();
-        this.#adopt(snapshot, { index: snapshot.last.index, bytes: host.applied.bytes });
+        this.#adopt(snapshot, { index: snapshot.last.index, bytes: stateMachine.applied.bytes });
       },
       noSpace: (error) => this.#reportNoSpace(error),
     });
@@ -131,9 +131,9 @@ export class SnapshotManager {
 
   /** Called after entries were applied. Takes a snapshot if one is due. */
   applied(): void {
-    const { applied } = this.#host;
+    const { applied } = this.#stateMachine;
     this.#receiver.applied(applied.index);
-    if (!this.#host.hasBacklog && this.#pace.isDue(applied)) this.takeNow();
+    if (!this.#stateMachine.hasBacklog && this.#pace.isDue(applied)) this.takeNow();
   }
 
   /**
@@ -156,9 +156,9 @@ export class SnapshotManager {
   /** Takes the entries up to `index` out of the log, with a snapshot if need be. Call this after each drain. */
   dropEntries(index: Index): void {
     const { log, snapshot } = this.#state;
-    if (log.base.index >= index || log.durableIndex < index || this.#host.restoring !== null) return;
+    if (log.base.index >= index || log.durableIndex < index || this.#stateMachine.restoring !== null) return;
     if ((snapshot?.last.index ?? 0) >= index) this.#handlers.push({ type: "dropEntries", index });
-    else if ((this.#store.latest?.last.index ?? 0) < index && !this.#pace.hasMissed && !this.#host.hasBacklog)
+    else if ((this.#store.latest?.last.index ?? 0) < index && !this.#pace.hasMissed && !this.#stateMachine.hasBacklog)
       this.takeNow();
   }
 
@@ -171,13 +171,13 @@ export class SnapshotManager {
     if (this.#taking || this.#receiver.isWriting) return;
     // A withheld snapshot may be all that the compaction needs, and it frees the disk space of the previous one.
     if (purpose === "compaction") this.#reportWithheld();
-    const { applied } = this.#host;
+    const { applied } = this.#stateMachine;
     const { index } = applied;
     const last = positionAt(this.#state, index);
     if (last === null) return;
     this.#taking = true;
     const configuration = configurationAt(this.#state.log, index);
-    const chunks = this.#host.snapshot();
+    const chunks = this.#stateMachine.snapshot();
     this.#enqueue(async () => {
       const begunMs = this.#handlers.nowMs();
       try {
@@ -213,7 +213,7 @@ export class SnapshotManager {
   ): Promise<SnapshotMeta> {
     const sink = await this.#store.begin(last, configuration);
     this.#writing = sink;
-    const isBehind = (): boolean => isWritingBehind(begun, this.#host.applied, sink.offset);
+    const isBehind = (): boolean => isWritingBehind(begun, this.#stateMachine.applied, sink.offset);
     try {
       for await (const chunk of inTimeSlices(chunks, this.#handlers, isBehind)) await sink.write(chunk);
       return await sink.commit();
@@ -277,12 +277,12 @@ export class SnapshotManager {
 
   /** Restores the state machine from the latest snapshot, and then reports the snapshot's entries as applied. */
   restore(): void {
-    this.#host.awaitRestore();
+    this.#stateMachine.awaitRestore();
     this.#enqueue(async () => {
       const { latest } = this.#store;
       if (latest === null) throw new Error("the snapshot to be restored no longer exists");
-      await this.#host.restore(latest.last.index, latestChunks(this.#store));
-      this.#handlers.push({ type: "applied", index: this.#host.appliedIndex });
+      await this.#stateMachine.restore(latest.last.index, latestChunks(this.#store));
+      this.#handlers.push({ type: "applied", index: this.#stateMachine.appliedIndex });
     });
   }
 
@@ -323,8 +323,8 @@ export class SnapshotManager {
 
   /** Writes a snapshot in place of the damaged one, unless it is too early for that. */
   replaceDamaged(nowMs: number): void {
-    if (nowMs < this.#repairAtMs || this.#host.hasBacklog) return;
-    if (this.#mayReplaceLatest(this.#host.appliedIndex)) this.#take("repair");
+    if (nowMs < this.#repairAtMs || this.#stateMachine.hasBacklog) return;
+    if (this.#mayReplaceLatest(this.#stateMachine.appliedIndex)) this.#take("repair");
   }
 
   #noticingDamage(pinned: PinnedSnapshot): PinnedSnapshot {
@@ -352,7 +352,7 @@ export class SnapshotManager {
 
   /** The applied entries after the latest snapshot, which the log keeps in memory. */
   get sinceLatest(): { readonly entries: number; readonly bytes: number } {
-    return this.#pace.sinceTaken(this.#host.applied);
+    return this.#pace.sinceTaken(this.#stateMachine.applied);
   }
 
   get latestBytes(): number {
@@ -375,7 +375,7 @@ export class SnapshotManager {
 
   /** Whether the state machine keeps failing to produce snapshots and the log must not grow further. */
   get isOverdue(): boolean {
-    return this.#isStateMachineBroken && this.#pace.isOverdue(this.#host.applied);
+    return this.#isStateMachineBroken && this.#pace.isOverdue(this.#stateMachine.applied);
   }
 }
 

@@ -9,7 +9,7 @@
  * come earlier: for a large state after a part of the interval, and for a small state as soon as its log would take
  * most of the node's memory.
  */
-import type { Applied } from "../../../service/apply/state-machine-host.ts";
+import type { Applied } from "../../ports/application.ts";
 
 const BYTES_MIN = 64 * 1024 * 1024;
 /** The average entry size that the byte limit allows for. It raises the limit when `every` is large. */

@@ -18,7 +18,7 @@ import { quorumContactMs } from "../../../raft/core/leader.ts";
 import type { Progress } from "../../../raft/core/progress.ts";
 import { type Leader, quorumProgress, type ServerState } from "../../../raft/core/state.ts";
 import { type ClientResponse, failureResponse } from "../../ports/client-listener.ts";
-import type { CommandNames } from "../command-names.ts";
+import type { TypedMachine } from "../typed-machine.ts";
 import type { MemberCommands } from "./member-commands.ts";
 import type { StateComparison } from "./migration/state-comparison.ts";
 
@@ -34,7 +34,7 @@ const BRING_BACK = "Those named do not answer the leader, so start, reconnect or
 interface GateDeps {
   readonly state: ServerState;
   readonly clock: Pick<Clock, "nowMs">;
-  readonly names: CommandNames;
+  readonly machine: TypedMachine;
   readonly members: MemberCommands;
   readonly comparison: StateComparison;
   /** What a supervisor has seen all members announce. Its cluster can then lose a member before the first outcome. */
@@ -57,9 +57,9 @@ export class CommandGate {
    * that has yet to answer: if its client had sent it again meanwhile, the refusal would leave its outcome uncertain.
    */
   startRefusal(leader: Leader): ClientResponse | null {
-    const { state, clock, names, comparison } = this.#deps;
+    const { state, clock, machine, comparison } = this.#deps;
     // An earlier leader may have logged the first outcome.
-    if (names.hasOutcomes || state.appliedIndex < leader.firstIndex) return null;
+    if (machine.hasOutcomes || state.appliedIndex < leader.firstIndex) return null;
     const isRecent = (progress: Progress): boolean => isResponsive(state, progress, clock.nowMs());
     const isAnswering = (progress: Progress): boolean => progress.status !== undefined && isRecent(progress);
     const unannounced = this.#withoutMachine(leader);
@@ -84,13 +84,13 @@ export class CommandGate {
 
   /** Returns the response that refuses a client's command, or null if the command may wait for its trial. */
   refusal(bytes: Uint8Array): ClientResponse | null {
-    const { state, names } = this.#deps;
-    const call = names.nameOf(bytes);
+    const { state, machine } = this.#deps;
+    const call = machine.nameOf(bytes);
     if ("problem" in call) return failureResponse("INVALID_REQUEST", call.problem);
     const { role: leader } = state;
     // An earlier leader may have executed the command.
     if (leader.name !== "leader" || state.appliedIndex < leader.firstIndex)
-      return names.matcher(call.name)(names.announcement) ? null : NOT_READY;
+      return machine.matcher(call.name)(machine.announcement) ? null : NOT_READY;
     return this.#refusalOf(leader, call.name);
   }
 
@@ -99,20 +99,20 @@ export class CommandGate {
    * leader's first entry by then, even if the core has not been told yet.
    */
   lateRefusal(leader: Leader, bytes: Uint8Array): ClientResponse | null {
-    const { names } = this.#deps;
-    if (this.#lacking(leader, (announcement) => announcement === names.announcement).length === 0) return null;
-    const call = names.nameOf(bytes);
+    const { machine } = this.#deps;
+    if (this.#lacking(leader, (announcement) => announcement === machine.announcement).length === 0) return null;
+    const call = machine.nameOf(bytes);
     return "name" in call ? this.#refusalOf(leader, call.name) : null;
   }
 
   #refusalOf(leader: Leader, command: string): ClientResponse | null {
-    const { state, names } = this.#deps;
-    const isIn = names.matcher(command);
+    const { state, machine } = this.#deps;
+    const isIn = machine.matcher(command);
     const lacking = this.#lacking(leader, isIn);
     const down = lacking.filter((progress) => this.#isDown(leader, progress));
     // A member that has yet to answer may have got the command meanwhile, so it only delays the command.
     const ids = idsOf(lacking.filter((progress) => !lacksStatus(progress) || down.includes(progress)));
-    if (!isIn(names.announcement)) ids.push(state.self.id);
+    if (!isIn(machine.announcement)) ids.push(state.self.id);
     if (ids.length > 0) return notAnnounced(command, ids, idsOf(down));
     // Until a majority has answered, the command waits, and `lateRefusal` decides.
     return lacking.length > 0 && this.hasAnnouncements(leader) ? NOT_READY : null;
@@ -134,8 +134,8 @@ export class CommandGate {
 
   /** A leader logged commands only once all members had a typed state machine. */
   #withoutMachine(leader: Leader): Progress[] {
-    const { names, announcedByAll } = this.#deps;
-    if (names.hasCommands || (announcedByAll?.() ?? "") !== "") return [];
+    const { machine, announcedByAll } = this.#deps;
+    if (machine.hasCommands || (announcedByAll?.() ?? "") !== "") return [];
     return [...leader.progress.values()].filter((progress) => !hasMachine(progress));
   }
 }

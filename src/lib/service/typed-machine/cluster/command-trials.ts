@@ -34,8 +34,8 @@ import type { SlowCalls } from "../../apply/slow-calls.ts";
 import type { StateMachineHost } from "../../apply/state-machine-host.ts";
 import { type ClientResponse, failureResponse, type Respond } from "../../ports/client-listener.ts";
 import type { PendingProposals } from "../../requests/pending-proposals.ts";
-import type { CommandNames } from "../command-names.ts";
 import type { OutcomeEntries, OutcomeParts } from "../outcomes.ts";
+import type { TypedMachine } from "../typed-machine.ts";
 import type { CommandGate } from "./command-gate.ts";
 import { LogForecast } from "./log-forecast.ts";
 import { OutcomeWindow } from "./outcome-window.ts";
@@ -60,7 +60,7 @@ const keyOf = ({ clientId, sequence }: ProposeRequest): string => `${clientId} $
 interface TrialDeps {
   readonly state: ServerState;
   readonly clock: Pick<Clock, "nowMs">;
-  readonly names: CommandNames;
+  readonly machine: TypedMachine;
   readonly requests: PendingProposals;
   readonly host: StateMachineHost;
   readonly sessions: Sessions;
@@ -99,9 +99,9 @@ export class CommandTrials {
 
   /** Whether typed commands must wait. A new leader has tried none of the entries before its no-op. */
   get isWaiting(): boolean {
-    const { state, host, names, gate } = this.#deps;
+    const { state, host, machine, gate } = this.#deps;
     if (state.role.name !== "leader") return false;
-    if (this.#large !== null || !names.hasOutcomes) return true;
+    if (this.#large !== null || !machine.hasOutcomes) return true;
     if (host.appliedIndex < state.role.firstIndex || !gate.hasAnnouncements(state.role)) return true;
     return (this.#forecast?.isUsable !== true && !this.#isCaughtUp) || !this.#window.hasRoom;
   }
@@ -112,7 +112,7 @@ export class CommandTrials {
   }
 
   /** Call this after `beginTurn` of the host. */
-  beforeDrain(): void {
+  beforeBatch(): void {
     if (this.#isOwedTurn) this.#deps.host.endTurn();
     this.#hasTurn = this.#isOwedTurn;
     this.#isOwedTurn = false;
@@ -121,7 +121,7 @@ export class CommandTrials {
   /**
    * Call this at the end of each drain. The log may be shorter than expected, because the core can refuse proposals.
    */
-  afterDrain(): void {
+  afterBatch(): void {
     const { log, role } = this.#deps.state;
     this.#typedIndex = Math.min(this.#typedIndex, lastPosition(log).index);
     if (role.name !== "leader" || this.#isCaughtUp) this.#forecast = null;
@@ -188,8 +188,8 @@ export class CommandTrials {
 
   /** A first outcome that is logged and not yet applied may still take effect. */
   get #isFirstOutcomeDue(): boolean {
-    const { state, names, gate } = this.#deps;
-    if (state.role.name !== "leader" || names.hasOutcomes) return false;
+    const { state, machine, gate } = this.#deps;
+    if (state.role.name !== "leader" || machine.hasOutcomes) return false;
     return this.#isCaughtUp && gate.mayLogFirstOutcome(state.role);
   }
 
@@ -211,12 +211,12 @@ export class CommandTrials {
 
   /** Begins the first outcome if it is due, and goes on with a large one. */
   #passOwnEntries(endsMs: number): void {
-    const { clock, names, requests, state } = this.#deps;
+    const { clock, machine, requests, state } = this.#deps;
     this.#dropLostOutcome();
     if (this.#large === null && this.hasOwnEntries) {
       this.#forecast = null;
       const requestId = requests.openCommand(clock.nowMs(), () => {}, null);
-      this.#passOutcome({ requestId, command: NO_COMMAND, result: new Uint8Array() }, names.firstOutcome(state.term));
+      this.#passOutcome({ requestId, command: NO_COMMAND, result: new Uint8Array() }, machine.firstOutcome(state.term));
     }
     while (this.#large !== null && this.hasOwnEntries) {
       const { request } = this.#large;
@@ -257,7 +257,7 @@ export class CommandTrials {
   }
 
   #try(proposal: Proposal, command: ProposeRequest, forecast: LogForecast): void {
-    const { clock, names, slowCalls, state } = this.#deps;
+    const { clock, machine, slowCalls, state } = this.#deps;
     const { run } = forecast;
     let outcome = this.#slowOutcomes.recall(command, run);
     if (outcome === null) {
@@ -270,7 +270,7 @@ export class CommandTrials {
       const isSlow = tookMs > state.timing.heartbeatMs;
       if ("problem" in tried) return this.#refuseFailed(proposal, command, forecast, tried.problem, isSlow);
       if (isSlow)
-        this.#slowOutcomes.remember(command, tried, names.handlerOf("command", command.command) ?? "", tookMs);
+        this.#slowOutcomes.remember(command, tried, machine.handlerOf("command", command.command) ?? "", tookMs);
       outcome = tried;
     }
     const request = { requestId: proposal.requestId, command, result: outcome.result };
@@ -347,8 +347,8 @@ export class CommandTrials {
 
   /** All typed entries must be applied. The entries after them can still advance sessions. */
   #newForecast(): LogForecast {
-    const { host, names, sessions, state } = this.#deps;
-    const forecast = new LogForecast(names.beginRun(), sessions);
+    const { host, machine, sessions, state } = this.#deps;
+    const forecast = new LogForecast(machine.beginRun(), sessions);
     const firstIndex = host.appliedIndex + 1;
     for (const [offset, entry] of [...slice(state.log, firstIndex), ...this.#passed].entries())
       if ("command" in entry) forecast.add(decodeEnvelope(entry.command), firstIndex + offset);

@@ -6,9 +6,8 @@
 import type { Clock } from "../../../platform/clock.ts";
 import type { ServerState } from "../../../raft/core/state.ts";
 import type { ClientResponse, Respond } from "../../ports/client-listener.ts";
-import { hasReplicatedState } from "../../ports/typed-machine.ts";
 import { type PendingProposals, refused } from "../../requests/pending-proposals.ts";
-import type { CommandNames } from "../command-names.ts";
+import type { TypedMachine } from "../typed-machine.ts";
 import type { CommandGate } from "./command-gate.ts";
 
 export const EARLY_QUERIES_MAX = 32_768;
@@ -18,7 +17,7 @@ const RELEASED: ClientResponse = { type: "ok", index: 0, result: new Uint8Array(
 interface EarlyQueryDeps {
   readonly state: ServerState;
   readonly clock: Pick<Clock, "nowMs">;
-  readonly names: CommandNames;
+  readonly machine: TypedMachine;
   readonly gate: CommandGate;
   readonly requests: PendingProposals;
 }
@@ -32,7 +31,7 @@ export class EarlyQueries {
   }
 
   get mustWait(): boolean {
-    return !hasReplicatedState(this.#deps.names);
+    return !this.#deps.machine.hasReplicatedState;
   }
 
   /** Calls `admit` once the state is there, or else `respond`. The query expires as a command that waits does. */

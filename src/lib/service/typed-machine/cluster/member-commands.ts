@@ -10,19 +10,21 @@
  * commands that its followers repeat. If they know none either, a member that is down is taken to have those of the
  * others.
  */
+
 import type { GraftError } from "../../../errors.ts";
-import type { FollowerStatus, Heartbeat, Message } from "../../../raft/core/message.ts";
+import type { Message } from "../../../raft/core/message.ts";
 import type { Progress } from "../../../raft/core/progress.ts";
 import type { Leader, ServerState } from "../../../raft/core/state.ts";
 import type { NodeId } from "../../../raft/core/types.ts";
 import { COMMANDS_BYTES_MAX } from "../../../wire/shapes.ts";
-import type { CommandsFile, CommandsRecord } from "../../ports/typed-machine.ts";
+import type { CommandsFile, CommandsRecord } from "../../ports/commands-file.ts";
+import { type ServiceHeartbeat, type ServiceStatus, serviceStatusOf } from "../../ports/message-fields.ts";
 import { commonAnnouncement, hashesIn } from "../announcement.ts";
-import type { CommandNames } from "../command-names.ts";
+import type { TypedMachine } from "../typed-machine.ts";
 
 interface MemberCommandsDeps {
   readonly state: ServerState;
-  readonly names: CommandNames;
+  readonly machine: TypedMachine;
   readonly commandsFile: CommandsFile;
   fail(error: GraftError): void;
 }
@@ -43,34 +45,37 @@ export class MemberCommands {
 
   /** Call this with each message that arrives. */
   hear({ term, body }: Message): void {
-    if (body.type !== "heartbeat" || term < this.#deps.state.term || body.commonCommands === undefined) return;
-    this.#keep({ commonCommands: body.commonCommands, extraCommands: body.extraCommands ?? "" });
+    if (body.type !== "heartbeat" || term < this.#deps.state.term) return;
+    const { commonCommands, extraCommands = "" }: ServiceHeartbeat = body;
+    if (commonCommands !== undefined) this.#keep({ commonCommands, extraCommands });
   }
 
   /** Returns what a member has last announced. It is empty if the member has no typed machine, or nothing is known. */
   announcementOf(leader: Leader, { member, status }: Progress): string {
     if (status !== undefined) return status.commands ?? "";
     if (this.#record !== null) return announcementIn(this.#record, member.id);
-    const [first, ...others] = [...leader.progress.values()].flatMap((other) => other.status?.commonCommands ?? []);
+    const [first, ...others] = [...leader.progress.values()].flatMap(
+      (other) => serviceStatusOf(other)?.commonCommands ?? [],
+    );
     return first === undefined ? "" : commonAnnouncement(first, others);
   }
 
   /** Brings the record up to date, and returns it as a heartbeat carries it. */
-  heartbeatFields(leader: Leader): Partial<Heartbeat> {
-    const { state, names } = this.#deps;
-    const announcements = new Map([[state.self.id, names.announcement]]);
+  heartbeatFields(leader: Leader): Partial<ServiceHeartbeat> {
+    const { state, machine } = this.#deps;
+    const announcements = new Map([[state.self.id, machine.announcement]]);
     for (const [id, progress] of leader.progress) {
       const announcement = this.announcementOf(leader, progress);
       if (announcement !== "") announcements.set(id, announcement);
     }
-    const commonCommands = commonAnnouncement(names.announcement, [...announcements.values()]);
+    const commonCommands = commonAnnouncement(machine.announcement, [...announcements.values()]);
     const extraCommands = extrasOf(announcements, commonCommands);
     this.#keep({ commonCommands, extraCommands });
     return extraCommands === "" ? { commonCommands } : { commonCommands, extraCommands };
   }
 
-  statusFields(): Partial<FollowerStatus> {
-    if (this.#record === null || this.#record.commonCommands === this.#deps.names.announcement) return {};
+  statusFields(): Partial<ServiceStatus> {
+    if (this.#record === null || this.#record.commonCommands === this.#deps.machine.announcement) return {};
     return { commonCommands: this.#record.commonCommands };
   }
 

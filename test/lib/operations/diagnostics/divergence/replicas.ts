@@ -1,4 +1,5 @@
 /** Replicas that apply one log and compare their digests over an in-memory NATS, in virtual time. */
+
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { comparedState } from "../../../../../src/lib/operations/diagnostics/divergence/compared-state.ts";
 import { INTERVAL_MS } from "../../../../../src/lib/operations/diagnostics/divergence/digest-schedule.ts";
@@ -10,9 +11,10 @@ import { encodeEnvelope } from "../../../../../src/lib/service/apply/envelope.ts
 import { Sessions } from "../../../../../src/lib/service/apply/sessions.ts";
 import { StateMachineHost } from "../../../../../src/lib/service/apply/state-machine-host.ts";
 import type { Divergence } from "../../../../../src/lib/service/ports/divergence.ts";
+import type { StateMachine } from "../../../../../src/lib/service/ports/state-machine.ts";
 import { PendingProposals } from "../../../../../src/lib/service/requests/pending-proposals.ts";
-import type { NamedStateMachine } from "../../../../../src/lib/service/typed-machine/command-names.ts";
 import { isRejection } from "../../../../../src/lib/service/typed-machine/format.ts";
+import { typedMachineOf } from "../../../../../src/lib/service/typed-machine/recognition.ts";
 import { Store } from "../../../../../src/lib/store/store.ts";
 import { MemoryNats } from "../../../../support/memory-nats.ts";
 import { VirtualClock } from "../../../../support/virtual-clock.ts";
@@ -45,7 +47,7 @@ export class Replicas {
   readonly #log: Entry[] = [];
 
   /** Starts a replica with an empty state. It replaces any earlier replica with the same id. */
-  start(id: string, own: NamedStateMachine | null, options: ReplicaOptions = {}): Replica {
+  start(id: string, own: StateMachine | null, options: ReplicaOptions = {}): Replica {
     const { incarnation = "first", clusterId = "c", keys = [], isMember = true, snapshotBytes = 0 } = options;
     const { clock } = this;
     this.stop(id);
@@ -59,7 +61,7 @@ export class Replicas {
       self,
       configuration: () => ({ voters: [...this.members.values()], outgoing: [], learners: [] }),
       state: comparedState(store, own, { latest: { bytes: snapshotBytes } }),
-      isRejection: own?.commandNames && isRejection,
+      isRejection: typedMachineOf(own) === null ? undefined : isRejection,
       bus: createEventBus({ link: this.nats.connect(), clusterName: "c", nodeId: id, log: ignore }),
       keys: () => keys,
       clock,

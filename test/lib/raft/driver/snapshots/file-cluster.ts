@@ -58,7 +58,7 @@ export async function compactedCluster() {
   const write = async (text: string): Promise<number> => {
     let index = 0;
     const request = { type: "propose", clientId: 0, sequence: 0, command: utf8(text) } as const;
-    leader.driver.request(request, (response) => (index = response.type === "ok" ? response.index : 0));
+    leader.driver.application.request(request, (response) => (index = response.type === "ok" ? response.index : 0));
     await until(() => index > 0);
     return index;
   };
@@ -82,7 +82,7 @@ export async function compactedCluster() {
   /** Starts a backup on a node, and resolves to the snapshot that the node keeps open for that backup. */
   async function backUp({ driver }: FileNode) {
     let isDone = false;
-    const pinned = driver.snapshotSupplier.pinCurrent();
+    const pinned = driver.application.snapshotSupplier.pinCurrent();
     void Promise.allSettled([pinned]).then(() => (isDone = true));
     await until(() => isDone);
     return pinned;

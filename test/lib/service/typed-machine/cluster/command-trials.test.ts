@@ -430,7 +430,7 @@ describe("a leader that test-runs commands on a predicted state", () => {
 
   test("test-runs only one command at a time while a memory alarm is waiting to be applied", async () => {
     const { rig, runs, call, append, commit } = await leaderWith();
-    rig.driver.operatorHost.logCommand(rig.store.memoryAlarmCommand("n2"), () => {});
+    rig.driver.application.operatorHost.logCommand(rig.store.memoryAlarmCommand("n2"), () => {});
     const answers = [call("setSize", 5), call("split", 1)];
     append();
     expect(runs).toEqual(["0 to 5"]);

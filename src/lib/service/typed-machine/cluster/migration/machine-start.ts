@@ -11,7 +11,7 @@
 import type { Entry } from "../../../../raft/core/entry.ts";
 import type { Index, Term } from "../../../../raft/core/types.ts";
 import { decodeEnvelope } from "../../../apply/envelope.ts";
-import type { StartRule } from "../../../ports/typed-machine.ts";
+import type { StartRule } from "../../../apply/sessions.ts";
 
 const RECORD_START = Buffer.from('{"inUse":[');
 

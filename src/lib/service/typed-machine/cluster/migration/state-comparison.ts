@@ -13,6 +13,7 @@
  * Invariant: a leader logs its state only if that state prevails (`prevailing-state.ts`). If another one does, the
  * leader hands over to a voter that has it.
  */
+
 import { createHash } from "node:crypto";
 import type { Clock } from "../../../../platform/clock.ts";
 import type { Logger } from "../../../../platform/log.ts";
@@ -24,7 +25,8 @@ import { configurationIn, type Leader, type ServerState } from "../../../../raft
 import { featureLevelOf, type NodeId } from "../../../../raft/core/types.ts";
 import { LeadershipOffers } from "../../../../raft/driver/leadership-offers.ts";
 import type { StateMachineHost } from "../../../apply/state-machine-host.ts";
-import type { CommandNames, MigratingMachine } from "../../command-names.ts";
+import { type ServiceStatus, serviceStatusOf } from "../../../ports/message-fields.ts";
+import type { TypedMachine } from "../../typed-machine.ts";
 import { NO_STATE, prevails, type ReportedState } from "./prevailing-state.ts";
 
 /** The feature level from which a typed state machine logs outcomes instead of commands. */
@@ -44,10 +46,10 @@ interface ComparisonDeps {
   readonly state: ServerState;
   readonly clock: Pick<Clock, "nowMs">;
   readonly log: Logger;
-  readonly names: CommandNames;
+  readonly machine: TypedMachine;
   readonly host: StateMachineHost;
   readonly hasRunWithoutMachine: boolean;
-  requestDrain(): void;
+  requestBatch(): void;
   transferLeadership(to: NodeId, by: "diverged"): Promise<void>;
 }
 
@@ -108,9 +110,9 @@ export class StateComparison {
   }
 
   /** Returns what a heartbeat acknowledgement reports for the comparison. */
-  statusFields({ appliedIndex }: FollowerStatus): Partial<FollowerStatus> {
-    const { names, host, hasRunWithoutMachine } = this.#deps;
-    if (names.hasOutcomes) return {};
+  statusFields({ appliedIndex }: FollowerStatus): Partial<ServiceStatus> {
+    const { machine, host, hasRunWithoutMachine } = this.#deps;
+    if (machine.hasOutcomes) return {};
     const stateDigest = this.#isComparing && host.appliedIndex >= appliedIndex ? this.#digest : null;
     return {
       ...(stateDigest !== null && { stateDigest }),
@@ -120,28 +122,29 @@ export class StateComparison {
 
   /** Leadership would otherwise return to an outvoted member before a large first outcome is complete. */
   get yieldsPriority(): boolean {
-    return this.#wasOutvoted && !this.#deps.names.hasOutcomes;
+    return this.#wasOutvoted && !this.#deps.machine.hasOutcomes;
   }
 
   get #isComparing(): boolean {
-    const { state, names, host } = this.#deps;
-    if (names.hasOutcomes || host.restoring !== null) return false;
+    const { state, machine, host } = this.#deps;
+    if (machine.hasOutcomes || host.restoring !== null) return false;
     return featureLevelOf(configurationAt(state.log, host.appliedIndex)) >= OUTCOME_LEVEL;
   }
 
   /** Null while the state is being hashed. */
   get #digest(): string | null {
-    const { names } = this.#deps;
-    if (!names.hasCommands) return NO_STATE;
-    return this.#hashing !== null && this.#hashing.state === names.state ? this.#hashing.value : null;
+    const { machine } = this.#deps;
+    if (!machine.hasCommands) return NO_STATE;
+    return this.#hashing !== null && this.#hashing.state === machine.state ? this.#hashing.value : null;
   }
 
   #hashSlice(): void {
-    const { clock, names, requestDrain } = this.#deps;
+    const { clock, machine, requestBatch } = this.#deps;
     const endsMs = clock.nowMs() + SLICE_MS;
     while (this.#digest === null) {
-      if (clock.nowMs() >= endsMs) return requestDrain();
-      if (this.#hashing === null || this.#hashing.state !== names.state) this.#hashing = new IncrementalDigest(names);
+      if (clock.nowMs() >= endsMs) return requestBatch();
+      if (this.#hashing === null || this.#hashing.state !== machine.state)
+        this.#hashing = new IncrementalDigest(machine);
       this.#hashing.hashNextChunk();
     }
   }
@@ -157,7 +160,8 @@ export class StateComparison {
     // The leader has applied the log from its first entry, so no member can have a state that it lacks.
     if (digest === NO_STATE && state.snapshot === null) return { digest, reports, awaited };
     for (const progress of leader.progress.values()) {
-      const { member, status } = progress;
+      const { member } = progress;
+      const status = serviceStatusOf(progress);
       if (!isVoter(configurationIn(state), member)) continue;
       if (status?.stateDigest === undefined || status.appliedIndex < index) awaited.push(progress);
       else
@@ -178,7 +182,7 @@ export class IncrementalDigest {
   readonly #hash = createHash("sha256");
   #value: string | null = null;
 
-  constructor(machine: MigratingMachine) {
+  constructor(machine: TypedMachine) {
     this.state = machine.state;
     this.#chunks = machine.stateChunks();
   }
