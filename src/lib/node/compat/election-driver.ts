@@ -17,7 +17,7 @@ import type { Clock } from "../../platform/clock.ts";
 import type { Cause, RoleStatus } from "../../raft/core/effect.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import { duplicateId, withErrorCode } from "../../raft/driver/driver-errors.ts";
-import { type Batch, Inbox } from "../../raft/driver/inbox.ts";
+import { type EventBatch, Inbox } from "../../raft/driver/inbox.ts";
 import { BallotWriter } from "./ballot-writer.ts";
 import { electionStatusOf, restsOnNamedVotes, stepElection } from "./election.ts";
 import type { GraftReport } from "./election-report.ts";
@@ -171,7 +171,7 @@ export class ElectionDriver {
     this.#inbox.push(event);
   }
 
-  #drain({ events, nowMs, firedAtMs }: Batch<ElectionEvent>): void {
+  #drain({ events, nowMs, firedAtMs }: EventBatch<ElectionEvent>): void {
     try {
       for (const event of events) this.#step(this.#withVoteDecision(event), nowMs);
       if (firedAtMs !== null && this.#deps.state.wakeAtMs <= firedAtMs) this.#step({ type: "wake" }, nowMs);

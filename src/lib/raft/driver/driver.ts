@@ -1,8 +1,8 @@
 /**
  * The driver connects the pure Raft core to the network, the disk and the application. It feeds events to the core's
  * `step` and performs the effects that `step` returns. The class follows an event from top to bottom: it arrives,
- * `#runBatch` takes it with the rest of its batch, `#step` runs the core, and `#perform` hands each effect to one of the
- * parts in `driver-parts.ts`. Stopping and the operator's calls come last.
+ * `#runBatch` takes it with the rest of its batch, `#step` runs the core, and `#perform` hands each effect to one of
+ * the parts in `driver-parts.ts`. Stopping and the operator's calls come last.
  *
  * Invariants, in the order in which a batch keeps them:
  * - A batch takes the queued events first, then reads the clock, and checks the core's deadline last (see
@@ -42,7 +42,7 @@ import type { Formation } from "../ports/storage.ts";
 import type { Announcement, DriverDeps } from "./driver-deps.ts";
 import { duplicateId, notLeader, notRecording, withErrorCode } from "./driver-errors.ts";
 import { createDriverParts, type DriverParts } from "./driver-parts.ts";
-import { type Batch, Inbox, isWakeDue } from "./inbox.ts";
+import { type EventBatch, Inbox, isWakeDue } from "./inbox.ts";
 import { type MembersReport, reportOfMembers } from "./members-report.ts";
 import { NodeCounters, type NodeReport } from "./report.ts";
 import { SharedAppends } from "./shared-appends.ts";
@@ -135,7 +135,7 @@ export class Driver<App extends Application> {
 
   // The core handles them in batches.
 
-  #runBatch({ events, nowMs, firedAtMs }: Batch<Event>): void {
+  #runBatch({ events, nowMs, firedAtMs }: EventBatch<Event>): void {
     const { state } = this.#deps;
     const { application, persister, diskSpace, handovers, leaderChanges } = this.#parts;
     this.#runGuarded(() => {

@@ -13,7 +13,7 @@
 import type { Clock, Timer } from "../../platform/clock.ts";
 import type { ServerState } from "../core/state.ts";
 
-export interface Batch<Event> {
+export interface EventBatch<Event> {
   readonly events: readonly Event[];
   readonly nowMs: number;
   /** The time at which the timer fired, or null if it has not fired since the previous batch. */
@@ -31,7 +31,7 @@ export function isWakeDue({ wakeAtMs, role }: ServerState, firedAtMs: number, no
 
 export class Inbox<Event> {
   readonly #clock: Clock;
-  readonly #handle: (batch: Batch<Event>) => void;
+  readonly #handle: (batch: EventBatch<Event>) => void;
   #events: Event[] = [];
   #isBatchRequested = false;
   #firedAtMs: number | null = null;
@@ -41,7 +41,7 @@ export class Inbox<Event> {
   #deadlineMs = Number.POSITIVE_INFINITY;
   #isStopped = false;
 
-  constructor(clock: Clock, handle: (batch: Batch<Event>) => void) {
+  constructor(clock: Clock, handle: (batch: EventBatch<Event>) => void) {
     this.#clock = clock;
     this.#handle = handle;
   }

@@ -1,3 +1,11 @@
+/**
+ * Decides for one term when the leader raises and ends the memory alarm. Only voters count, because the cluster
+ * survives the loss of a learner.
+ *
+ * Invariant: the alarm ends only on evidence. A voter that is silent or still replays its log may be the one that
+ * is short of memory, so the leader waits for its report. The wait is limited, because a cluster must accept
+ * writes with a minority down.
+ */
 import { isResponsive } from "../../raft/core/contact.ts";
 import { isVoter } from "../../raft/core/quorum.ts";
 import { configurationIn, type Leader, type ServerState } from "../../raft/core/state.ts";

@@ -3,12 +3,12 @@
  * gets the next higher number. The array is a list of *segments* of consecutive slots, so `shift` and `splice` only cut
  * segments, and move no element.
  */
-import { DRAFT, Draft, refused } from "./draft.ts";
+import { DRAFT, Draft, forbidden } from "./draft.ts";
 import type { Json } from "./json.ts";
 import { indexIn, NO_INDEX } from "./properties.ts";
-import { arrayKeys, itemDescriptor, lengthDescriptor, positionIn, wholeNumber } from "./proxy-parts.ts";
+import { arrayKeys, itemDescriptor, lengthDescriptor, positionIn, toInteger } from "./proxy-parts.ts";
 import { countBefore, RopeReader } from "./rope.ts";
-import { Span } from "./spans.ts";
+import { KeptSpan } from "./spans.ts";
 import { ropeOf } from "./views.ts";
 
 /** A segment ends where the next one starts, or with the array. */
@@ -41,7 +41,7 @@ export class ArrayDraft extends Draft<readonly Json[], number> {
       }
       for (let next = countBefore(changed, (other) => other < slot); slot < endSlot; next += 1) {
         const changedSlot = Math.min(changed[next] ?? endSlot, endSlot);
-        if (changedSlot > slot) items.push(new Span(slot, changedSlot - slot));
+        if (changedSlot > slot) items.push(new KeptSpan(slot, changedSlot - slot));
         if (changedSlot < endSlot) items.push(this.peek(changedSlot));
         slot = changedSlot + 1;
       }
@@ -84,7 +84,8 @@ export class ArrayDraft extends Draft<readonly Json[], number> {
       if (index >= this.#length) this.#resize(index + 1);
       this.write(this.#slotAt(index), value);
     } else if (key === "length") this.#resize(Number(value));
-    else if (Number.isNaN(Number.parseInt(String(key), 10))) throw refused(`give an array the property ${String(key)}`);
+    else if (Number.isNaN(Number.parseInt(String(key), 10)))
+      throw forbidden(`give an array the property ${String(key)}`);
     else {
       this.#strays ??= new Map();
       this.#strays.set(key, value);
@@ -118,7 +119,7 @@ export class ArrayDraft extends Draft<readonly Json[], number> {
     this.markChanged();
     const [start, count, ...added] = given;
     const from = positionIn(this.#length, start);
-    const to = given.length === 1 ? this.#length : Math.min(from + Math.max(wholeNumber(count), 0), this.#length);
+    const to = given.length === 1 ? this.#length : Math.min(from + Math.max(toInteger(count), 0), this.#length);
     const removed = Array.from({ length: to - from }, (_, at) => this.read(this.#slotAt(from + at)));
     for (const [at, element] of added.entries()) this.write(this.#nextSlot + at, element);
     this.#replace(from, to, added.length);

@@ -6,7 +6,7 @@
  */
 import { isJsonArray, type Json } from "./json.ts";
 import { indexIn, NO_INDEX } from "./properties.ts";
-import { itemsOf, type Rope, RopeBuilder, sizeOf } from "./rope.ts";
+import { itemsOf, lengthOf, type Rope, RopeBuilder } from "./rope.ts";
 import { type Table, TableBuilder } from "./table.ts";
 import { arrayView, objectView } from "./views.ts";
 
@@ -71,7 +71,7 @@ export class Containers {
   }
 
   ofRope(rope: Rope<Json>): Json {
-    return sizeOf(rope) <= this.plainItemsMax ? Object.freeze(itemsOf(rope)) : arrayView(rope);
+    return lengthOf(rope) <= this.plainItemsMax ? Object.freeze(itemsOf(rope)) : arrayView(rope);
   }
 
   ofTable(table: Table): Json {

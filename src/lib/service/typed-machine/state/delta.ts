@@ -20,7 +20,7 @@ import type { Containers } from "./containers.ts";
 import { isJsonArray, isJsonObject, type Json } from "./json.ts";
 import type { Properties } from "./properties.ts";
 import { RopeBuilder, RopeReader } from "./rope.ts";
-import { positionsOutside, Span } from "./spans.ts";
+import { KeptSpan, positionsOutside } from "./spans.ts";
 import { Table, TableBuilder } from "./table.ts";
 import { isView, propertiesOf, ropeOf } from "./views.ts";
 
@@ -37,9 +37,9 @@ export type Delta =
 type Pieces = readonly Piece<readonly Json[]>[];
 
 /** Returns the old items that the pieces copy or change. */
-export function spansIn(pieces: Pieces): Span[] {
-  const spans: Span[] = [];
-  for (const piece of pieces) if (piece[0] !== "n") spans.push(new Span(piece[1], piece[0] === "c" ? piece[2] : 1));
+export function spansIn(pieces: Pieces): KeptSpan[] {
+  const spans: KeptSpan[] = [];
+  for (const piece of pieces) if (piece[0] !== "n") spans.push(new KeptSpan(piece[1], piece[0] === "c" ? piece[2] : 1));
   return spans;
 }
 

@@ -20,7 +20,7 @@ import {
 } from "./json.ts";
 import { ObjectDraft, type Property } from "./object-draft.ts";
 import { RopeReader } from "./rope.ts";
-import { positionsOutside, Span } from "./spans.ts";
+import { KeptSpan, positionsOutside } from "./spans.ts";
 import { propertiesOf, ropeOf, withoutProxy } from "./views.ts";
 
 export interface ValueDifference {
@@ -81,16 +81,16 @@ class Comparison {
     const draft = draftBehind(after);
     const items = draft instanceof ArrayDraft && draft.base === before ? draft.items() : elementsOf(after);
     // Only the elements outside the spans can have moved, or have been replaced.
-    const spans = items.filter((item) => item instanceof Span);
+    const spans = items.filter((item) => item instanceof KeptSpan);
     const free = positionsOutside(spans, old.size);
     const sources = alignedSources(
       free.map((position) => old.at(position)),
-      items.filter((item) => !(item instanceof Span)).map((item) => draftBehind(item)?.base ?? item),
+      items.filter((item) => !(item instanceof KeptSpan)).map((item) => draftBehind(item)?.base ?? item),
     ).values();
     const pieces = new PieceList();
     let index = 0;
     for (const item of items) {
-      if (item instanceof Span) {
+      if (item instanceof KeptSpan) {
         pieces.addSpan(item.from, item.count);
         index += item.count;
         continue;
@@ -114,7 +114,7 @@ class Comparison {
     const pieces = new PieceList();
     let expected = 0;
     for (const item of isDraftOfBefore ? draft.items(old) : entriesOf(after)) {
-      if (item instanceof Span) {
+      if (item instanceof KeptSpan) {
         pieces.addSpan(item.from, item.count);
         expected = item.from + item.count;
         continue;

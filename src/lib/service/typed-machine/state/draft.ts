@@ -34,7 +34,7 @@ export function unwrapped<Value>(value: Value): Value {
   return draft === undefined || draft.isChanged ? value : (draft.base as Value);
 }
 
-export const refused = (what: string): Error => new TypeError(`a command cannot ${what}`);
+export const forbidden = (what: string): Error => new TypeError(`a command cannot ${what}`);
 
 /** No trap changes a draft's target, so all drafts share these. */
 const ARRAY_TARGET = emptyTarget(true);
@@ -64,15 +64,15 @@ export abstract class Draft<Base extends Json, Slot extends string | number> imp
   protected abstract baseAt(slot: Slot): Json | undefined;
 
   defineProperty(): never {
-    throw refused("define a property of the state: assign it");
+    throw forbidden("define a property of the state: assign it");
   }
 
   setPrototypeOf(): never {
-    throw refused("set the prototype of a part of the state");
+    throw forbidden("set the prototype of a part of the state");
   }
 
   preventExtensions(): never {
-    throw refused("freeze or seal a part of the state");
+    throw forbidden("freeze or seal a part of the state");
   }
 
   protected markChanged(): void {

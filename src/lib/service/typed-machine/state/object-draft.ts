@@ -3,7 +3,7 @@ import { DRAFT, Draft } from "./draft.ts";
 import type { CanonicalObject, Json } from "./json.ts";
 import { indexIn, NO_INDEX, type Properties } from "./properties.ts";
 import { itemDescriptor } from "./proxy-parts.ts";
-import { Span } from "./spans.ts";
+import { KeptSpan } from "./spans.ts";
 import { propertiesOf } from "./views.ts";
 
 export type Property = readonly [key: string, value: unknown];
@@ -19,7 +19,7 @@ export class ObjectDraft extends Draft<CanonicalObject, string> {
   }
 
   /** Lists the properties in their order. `properties` are those of the base. */
-  items(properties: Properties): (Span | Property)[] {
+  items(properties: Properties): (KeptSpan | Property)[] {
     // An added array index goes to its place among the others, and any other key to the end.
     const positionOfAdded = (key: string): number =>
       indexIn(key) === NO_INDEX ? properties.size : properties.positionOf(key);
@@ -33,15 +33,15 @@ export class ObjectDraft extends Draft<CanonicalObject, string> {
         position: properties.positionOf(key),
       })),
     ].sort((one, other) => one.position - other.position);
-    const items: (Span | Property)[] = [];
+    const items: (KeptSpan | Property)[] = [];
     let next = 0;
     for (const { key, isAdded, position } of notes) {
-      if (position > next) items.push(new Span(next, position - next));
+      if (position > next) items.push(new KeptSpan(next, position - next));
       if (isAdded) items.push([key, added[key]]);
       else if (!this.#deleted?.has(key)) items.push([key, this.peek(key)]);
       next = isAdded ? position : position + 1;
     }
-    if (next < properties.size) items.push(new Span(next, properties.size - next));
+    if (next < properties.size) items.push(new KeptSpan(next, properties.size - next));
     return items;
   }
 
@@ -61,8 +61,8 @@ export class ObjectDraft extends Draft<CanonicalObject, string> {
     const properties = propertiesOf(this.base);
     const baseKeys = properties.keys();
     if (this.#added === null && this.#deleted === null) return baseKeys;
-    const keysOf = (item: Span | Property): readonly string[] =>
-      item instanceof Span ? baseKeys.slice(item.from, item.from + item.count) : [item[0]];
+    const keysOf = (item: KeptSpan | Property): readonly string[] =>
+      item instanceof KeptSpan ? baseKeys.slice(item.from, item.from + item.count) : [item[0]];
     return [...this.items(properties).flatMap(keysOf), ...this.symbols];
   }
 

@@ -34,10 +34,10 @@ export const lengthDescriptor = (value: number): PropertyDescriptor => ({
 export const arrayKeys = (length: number): string[] => [...Array.from({ length }, (_, at) => String(at)), "length"];
 
 /** Converts an argument of an array method to a whole number, as the engine does. */
-export const wholeNumber = (given: unknown): number => Math.trunc(given as number) || 0;
+export const toInteger = (given: unknown): number => Math.trunc(given as number) || 0;
 
 /** Converts the start or the end of `slice` or `splice` to a position. A negative one counts from the end. */
 export function positionIn(length: number, given: unknown): number {
-  const offset = wholeNumber(given);
+  const offset = toInteger(given);
   return offset < 0 ? Math.max(length + offset, 0) : Math.min(offset, length);
 }

@@ -21,7 +21,7 @@ const WIDTH = 32;
 
 const isLeaf = <Item>(rope: Rope<Item>): rope is readonly Item[] => Array.isArray(rope);
 
-export const sizeOf = (rope: Rope<unknown>): number =>
+export const lengthOf = (rope: Rope<unknown>): number =>
   isLeaf(rope) ? rope.length : (rope.ends[rope.ends.length - 1] ?? 0);
 
 export const heightOf = (rope: Rope<unknown>): number => (isLeaf(rope) ? 0 : rope.height);
@@ -39,7 +39,7 @@ function childIndexAt({ ends }: Branch<unknown>, position: number): number {
 }
 
 /** Appends the items from `from` up to `to` to `items`, and returns that array. */
-export function itemsOf<Item>(rope: Rope<Item>, from = 0, to = sizeOf(rope), items: Item[] = []): Item[] {
+export function itemsOf<Item>(rope: Rope<Item>, from = 0, to = lengthOf(rope), items: Item[] = []): Item[] {
   if (isLeaf(rope)) {
     for (let at = Math.max(from, 0); at < Math.min(to, rope.length); at += 1) items.push(rope[at] as Item);
     return items;
@@ -75,7 +75,7 @@ export class RopeReader<Item> {
 
   constructor(rope: Rope<Item>) {
     this.rope = rope;
-    this.size = sizeOf(rope);
+    this.size = lengthOf(rope);
   }
 
   at(position: number): Item | undefined {
@@ -111,7 +111,7 @@ export class RopeBuilder<Item> {
   /** Adds the items of `rope` from `from` up to `to`. Whole nodes among them are shared. */
   addRange(rope: Rope<Item>, from: number, to: number): void {
     // The node with the last item is never shared, so the items that follow can fill it up.
-    const isInside = from <= 0 && sizeOf(rope) < to;
+    const isInside = from <= 0 && lengthOf(rope) < to;
     if (isInside && this.#closeBelow(heightOf(rope), WIDTH / 2)) this.#addNode(rope);
     else if (isLeaf(rope))
       for (let at = Math.max(from, 0); at < Math.min(to, rope.length); at += 1) this.add(rope[at] as Item);
@@ -162,7 +162,7 @@ function branchOf<Item>(children: readonly Rope<Item>[]): Branch<Item> {
   const [firstChild = []] = children;
   let size = 0;
   const ends = children.map((child) => {
-    size += sizeOf(child);
+    size += lengthOf(child);
     return size;
   });
   return { height: heightOf(firstChild) + 1, children, ends, first: firstOf(firstChild) as Item };

@@ -1,7 +1,7 @@
 /** Ranges of positions in an array or an object. */
 
 /** Items that follow each other in the old container, and that a command has left as they were. */
-export class Span {
+export class KeptSpan {
   readonly from: number;
   readonly count: number;
 
@@ -12,7 +12,7 @@ export class Span {
 }
 
 /** Lists the positions below `size` that are in none of the spans. */
-export function positionsOutside(spans: readonly Span[], size: number): number[] {
+export function positionsOutside(spans: readonly KeptSpan[], size: number): number[] {
   const positions: number[] = [];
   let next = 0;
   for (const { from, count } of spans.toSorted((one, other) => one.from - other.from)) {

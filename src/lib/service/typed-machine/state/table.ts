@@ -5,7 +5,7 @@
 import { Tree } from "../../../store/keys/tree.ts";
 import type { Json } from "./json.ts";
 import { indexIn, NO_INDEX, type Properties } from "./properties.ts";
-import { countBefore, firstOf, itemsOf, type Rope, RopeBuilder, RopeReader, sizeOf } from "./rope.ts";
+import { countBefore, firstOf, itemsOf, lengthOf, type Rope, RopeBuilder, RopeReader } from "./rope.ts";
 
 interface Entry {
   readonly key: string;
@@ -111,7 +111,7 @@ export class TableBuilder {
   /** @throws Error if a key has occurred twice */
   finish(): Table {
     const entries = this.#entries.finish();
-    if (sizeOf(entries) !== this.#byKey.size) throw new Error("an object of the state has a key twice");
+    if (lengthOf(entries) !== this.#byKey.size) throw new Error("an object of the state has a key twice");
     return new Table(entries, this.#byKey);
   }
 
