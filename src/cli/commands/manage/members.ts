@@ -5,6 +5,7 @@ import type { Translate } from "../../../i18n/messages.ts";
 import { columns, printable } from "../../../i18n/text-width.ts";
 import { connectMembers } from "../../../lib/client/session/connect.ts";
 import type { NatsSecurity } from "../../../lib/node/options.ts";
+import { looksSilent } from "../../../lib/raft/core/contact.ts";
 import type { MemberReport, MembersReport } from "../../../lib/raft/driver/members-report.ts";
 import { connectionOptions } from "../../args/client-flags.ts";
 import type { CommandEnvironment } from "../../environment.ts";
@@ -31,11 +32,6 @@ export interface MembersTarget extends NatsSecurity {
 export interface MembersCommandEnvironment extends CommandEnvironment {
   readonly connect: (target: MembersTarget) => Promise<{ readonly client: MembersOperations; close(): Promise<void> }>;
 }
-
-/**
- * A member that answers every heartbeat is never silent for this long, unless the heartbeat interval is even longer.
- */
-const SILENT_MS = 2000;
 
 export const MEMBERS_COMMAND = defineCommand<MembersSettings, MembersCommandEnvironment>({
   ...MEMBERS_SYNTAX,
@@ -88,7 +84,7 @@ function list(run: CommandRun, { cluster, term, members, featureLevel, leaseMs }
 function described(translate: Translate, member: MemberReport): string {
   const { silentMs, behind } = member;
   const role = member.role === "learner" ? translate("members.learner") : translate(`role.${member.role}`);
-  if (silentMs >= SILENT_MS)
+  if (looksSilent(silentMs))
     return translate("members.silent", { role, time: formatSpan(silentMs, translate.language) });
   if (member.replaying) return translate("members.replaying", { role, count: behind ?? 0 });
   return behind === null || behind === 0 ? role : translate("members.behind", { role, count: behind });

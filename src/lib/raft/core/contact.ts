@@ -8,6 +8,7 @@
  * - `isResponsive`: less than the longest election timeout, as for CheckQuorum. The follower counts towards a majority,
  *   and what it has reported is current.
  * - `isDown`: `downAfterMs` or more. Another process may take the member's place.
+ * - `looksSilent`: two seconds or more. This is for a tool that shows the silence, and does not know the timeouts.
  *
  * The silence of a follower that has never answered counts from the creation of its record. Otherwise a new leader
  * would find all followers down before the first answer could arrive.
@@ -28,6 +29,10 @@ export const contactOf = ({ answeredMs, createdMs }: Progress): Contact => ({
   silentSinceMs: answeredMs ?? createdMs,
 });
 
+/** Whether the follower has shown that it was up after its record was created. Older acknowledgements do not. */
+export const wasUpSinceCreation = (progress: Progress): boolean =>
+  contactOf(progress).silentSinceMs > progress.createdMs;
+
 export const silentMs = (progress: Progress, nowMs: number): number => nowMs - contactOf(progress).silentSinceMs;
 
 export const answersPromptly = ({ timing }: ServerState, progress: Progress, nowMs: number): boolean =>
@@ -47,3 +52,8 @@ export const downAfterMs = ({ timing }: ServerState): number =>
 
 export const isDown = (state: ServerState, progress: Progress, nowMs: number): boolean =>
   silentMs(progress, nowMs) > downAfterMs(state);
+
+/** A member that answers every heartbeat is never silent for this long, unless the heartbeat interval is longer. */
+const LOOKS_SILENT_MS = 2000;
+
+export const looksSilent = (silenceMs: number): boolean => silenceMs >= LOOKS_SILENT_MS;

@@ -5,7 +5,7 @@
 
 import { GraftError } from "../../../errors.ts";
 import type { Clock } from "../../../platform/clock.ts";
-import { contactOf, downAfterMs, isDown, silentMs } from "../../core/contact.ts";
+import { downAfterMs, isDown, silentMs, wasUpSinceCreation } from "../../core/contact.ts";
 import type { MemberChange } from "../../core/event.ts";
 import { ownSyncMs } from "../../core/extensions/sync-time.ts";
 import { idOf } from "../../core/membership.ts";
@@ -116,7 +116,7 @@ export class RemainingVoters {
   #mayBeStoringTerm(id: NodeId): boolean {
     const { state, clock } = this.#deps;
     const progress = this.#leader.progress.get(id);
-    if (progress === undefined || contactOf(progress).silentSinceMs > progress.createdMs) return false;
+    if (progress === undefined || wasUpSinceCreation(progress)) return false;
     const nowMs = clock.nowMs();
     return silentMs(progress, nowMs) <= downAfterMs(state) + FIRST_ANSWER_MS + 2 * ownSyncMs(state, nowMs);
   }

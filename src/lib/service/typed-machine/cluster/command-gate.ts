@@ -13,7 +13,7 @@
  */
 
 import type { Clock } from "../../../platform/clock.ts";
-import { contactOf, downAfterMs, isResponsive } from "../../../raft/core/contact.ts";
+import { isDown, isResponsive } from "../../../raft/core/contact.ts";
 import { quorumContactMs } from "../../../raft/core/leader.ts";
 import type { Progress } from "../../../raft/core/progress.ts";
 import { type Leader, quorumProgress, type ServerState } from "../../../raft/core/state.ts";
@@ -79,7 +79,8 @@ export class CommandGate {
   /** Whether the leader has learned all that it can of the members' commands, and so may pass them on. */
   knowsAllMembers(leader: Leader): boolean {
     if (this.#deps.members.hasRecord) return true;
-    return [...leader.progress.values()].every((progress) => !lacksStatus(progress) || this.#isDown(leader, progress));
+    const unheard = [...leader.progress.values()].filter(lacksStatus);
+    return this.#downAmong(leader, unheard).length === unheard.length;
   }
 
   /** Returns the response that refuses a client's command, or null if the command may wait for its trial. */
@@ -109,7 +110,7 @@ export class CommandGate {
     const { state, machine } = this.#deps;
     const isIn = machine.matcher(command);
     const lacking = this.#lacking(leader, isIn);
-    const down = lacking.filter((progress) => this.#isDown(leader, progress));
+    const down = this.#downAmong(leader, lacking);
     // A member that has yet to answer may have got the command meanwhile, so it only delays the command.
     const ids = idsOf(lacking.filter((progress) => !lacksStatus(progress) || down.includes(progress)));
     if (!isIn(machine.announcement)) ids.push(state.self.id);
@@ -126,10 +127,10 @@ export class CommandGate {
     });
   }
 
-  #isDown(leader: Leader, progress: Progress): boolean {
+  /** Silence counts only up to the majority's last answer. After a long handler, all members would seem to be down. */
+  #downAmong(leader: Leader, members: readonly Progress[]): Progress[] {
     const { state, clock } = this.#deps;
-    // Silence is measured against the answers of the majority. After a long handler, all members would seem to be down.
-    return contactOf(progress).silentSinceMs < quorumContactMs(state, leader, clock.nowMs()) - downAfterMs(state);
+    return members.filter((progress) => isDown(state, progress, quorumContactMs(state, leader, clock.nowMs())));
   }
 
   /** A leader logged commands only once all members had a typed state machine. */
