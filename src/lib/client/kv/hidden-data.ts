@@ -20,8 +20,8 @@ export interface Part {
 
 export type Hidden =
   /**
-   * An object at `objectPath` has a field at `path` that the output lacks. `isUnknown` is true if the output has a plain
-   * object without that name there, and false if the schema has replaced the object or the field.
+   * An object at `objectPath` has a field at `path` that the output lacks. `isUnknown` is true if the output has a
+   * plain object without that name there, and false if the schema has replaced the object or the field.
    */
   | { readonly type: "name"; readonly objectPath: string; readonly path: string; readonly isUnknown: boolean }
   /** The output has `substitute` in the place of `stored`. */

@@ -117,8 +117,8 @@ test.each<[string, (sim: Simulation) => Promise<() => ReturnType<List>>]>([
 const DOCUMENT_BYTES = 20_000;
 
 /**
- * Stores 150 documents, and lists them over a line of 1 MB/s, while `write` is called every `everyMs`. Returns the list,
- * and the bytes that the reader has received, as a multiple of those of the documents.
+ * Stores 150 documents, and lists them over a line of 1 MB/s, while `write` is called every `everyMs`. Returns the
+ * list, and the bytes that the reader has received, as a multiple of those of the documents.
  */
 async function listBeside(sim: Simulation, list: List, everyMs: number, write: (count: number) => Promise<unknown>) {
   const { kv } = sim.client();
