@@ -20,19 +20,21 @@ function innerTextOf({ value, depth }: Part): string | null {
   if (typeof value === "function") return null;
   if (typeof value !== "object" || value === null) return "";
   if (depth > DEPTH_MAX) return null;
-  if (Array.isArray(value) || value instanceof Set || isPlain(value)) return "";
-  // The parts of a Map are only its values.
-  if (value instanceof Map) return keysText([...value.keys()]);
-  return typeof Reflect.get(value, "toJSON") === "function" ? jsonOrNull(value) : null;
+  if (Array.isArray(value) || isPlain(value)) return "";
+  // Any other class may have private fields, even a subclass of these, and its `toJSON` need not show them.
+  switch (Object.getPrototypeOf(value)) {
+    case Set.prototype:
+      return "";
+    case Map.prototype:
+      // The parts of a Map are only its values.
+      return keysText([...(value as Map<unknown, unknown>).keys()]);
+    case Date.prototype:
+    case URL.prototype:
+      return JSON.stringify(value);
+    default:
+      return null;
+  }
 }
 
 const keysText = (keys: readonly unknown[]): string | null =>
   keys.every((key) => typeof key === "string" || Number.isFinite(key)) ? JSON.stringify(keys) : null;
-
-function jsonOrNull(value: object): string | null {
-  try {
-    return JSON.stringify(value) ?? null;
-  } catch {
-    return null;
-  }
-}

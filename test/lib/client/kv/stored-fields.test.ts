@@ -418,6 +418,22 @@ describe("a field that the schema shows as something other than JSON", () => {
       inPlace((x) => x.set("b")),
       NOT_JSON,
     ],
+    [
+      "an object whose toJSON leaves out a private field is refused",
+      withFlag(
+        z.string().transform(
+          () =>
+            new (class extends Secret {
+              toJSON() {
+                return "hidden";
+              }
+            })(),
+        ),
+      ),
+      { on: true, x: "a" },
+      inPlace((x) => x.set("b")),
+      NOT_JSON,
+    ],
     dated(
       "an equal copy of a Date is refused",
       withX((x) => new Date(x)),
