@@ -147,7 +147,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "One in 100 writes to the log of {{ $labels.instance }} takes more than 100 ms. Run graft status first, which tells a slow disk from a slow handler or a lack of CPU. If it names no cause, check the CPU load and limit of the node, and the latency of its volume."
+          summary: "One in 100 writes to the log of {{ $labels.instance }} takes more than 100 ms. Unless graft status names a lack of CPU, check the latency of its volume."
 
       - alert: GraftSlowEventLoop
         expr: histogram_quantile(0.99, rate(graft_event_loop_delay_seconds_bucket[5m])) > 0.1

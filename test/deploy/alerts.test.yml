@@ -106,7 +106,7 @@ tests:
         exp_alerts:
           - exp_labels: { job: graft, instance: a, severity: warning }
             exp_annotations:
-              summary: One in 100 writes to the log of a takes more than 100 ms. Run graft status first, which tells a slow disk from a slow handler or a lack of CPU. If it names no cause, check the CPU load and limit of the node, and the latency of its volume.
+              summary: One in 100 writes to the log of a takes more than 100 ms. Unless graft status names a lack of CPU, check the latency of its volume.
 
   # A failed scrape sets `up` to 0 and marks the other series as stale. A target that disappears has a stale `up` too.
   - name: a cluster has no leader when its nodes are all down or all gone, whatever other clusters do
