@@ -60,7 +60,7 @@ export type { BackupProgress, ProgressOptions } from "./lib/operations/backup/ar
 export type { BackupOptions } from "./lib/operations/backup/backup.ts";
 export type { BackupInfo } from "./lib/operations/backup/backup-info.ts";
 export type { FolderInfo } from "./lib/operations/backup/verify.ts";
-export type { ClientUse } from "./lib/operations/client-load.ts";
+export type { ClientUse, RecentClient, RecentClients } from "./lib/operations/client-load.ts";
 export type { Why, WhyCause, WhyEvidence } from "./lib/operations/diagnostics/leader-change/explain.ts";
 export type { ThreadLoad } from "./lib/operations/diagnostics/leader-change/observation.ts";
 export type { JobTotals } from "./lib/operations/jobs/report.ts";

@@ -444,6 +444,7 @@ export const PUBLIC_API = {
     deleteNamespace: [text("shop"), absent(strict({ onProgress: absent(callback()), signal }))],
     capacity: [],
     clients: [absent(strict({ namespace: absent(text()), client: absent(text()) }))],
+    recentClients: [absent(strict({ namespace: absent(text()) }))],
     evict: [record({ namespace: text("default"), leaseId: text("none") }), absent(strict({ now: absent(flag()) }))],
     locks: [absent(strict({ namespace: absent(text()), prefix: absent(text()) }))],
     close: [],

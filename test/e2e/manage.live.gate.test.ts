@@ -53,7 +53,9 @@ test("an operator creates a namespace, finds and evicts a client that holds a lo
   await holder.locks.acquire("job", { drainMs: 0 });
   expect((await run("locks --namespace shop")).stdout).toMatch(/holder {2}web, fencing token \d+, for [\d.]+ m?s/);
   expect((await run("locks")).stdout).toBe("");
-  expect(jsonLines((await run("clients --json")).stdout)).toMatchObject([
+  expect(
+    jsonLines((await run("clients --json")).stdout).filter(({ type }) => type !== "clientWithoutLease"),
+  ).toMatchObject([
     { type: "client", client: "web", namespace: "shop", ttlMs: 60_000, claims: 1 },
     { type: "clients", count: 1 },
   ]);
@@ -67,6 +69,25 @@ test("an operator creates a namespace, finds and evicts a client that holds a lo
   expect(jsonLines((await run("kv get a --namespace shop --json")).stdout)).toMatchObject([
     { code: "UNKNOWN_NAMESPACE" },
   ]);
+});
+
+test("graft clients lists a client without a lease under its name, and before a quieter one that has a lease", async () => {
+  const { run, access } = await openCluster(1);
+  // The lease is not renewed during the test, so only its grant shows whose it is.
+  const holder = await client({ ...access, name: "holder", ttlMs: 60_000 });
+  await holder.locks.acquire("job", { drainMs: 0 });
+  const reader = await client({ ...access, name: "读者" });
+  await reader.kv.put("catalogue", "x".repeat(200_000));
+  for (let count = 0; count < 20; count += 1) await reader.kv.get("catalogue");
+  const [, first, ...others] = (await run("clients")).stdout.trim().split("\n");
+  expect(first).toMatch(/^读者 +default +- +- +- +[\d.]+\/s +\S+\/s +\d+% +-/);
+  expect(others).toEqual([expect.stringMatching(/^holder +default .* 1 +[\d.]+\/s .*% +\S{16}/)]);
+  expect(jsonLines((await run("clients --json")).stdout)).toMatchObject([
+    { type: "clientWithoutLease", client: "读者" },
+    { type: "client", client: "holder" },
+    { type: "clients", count: 1, withoutLease: 1, unlisted: 0 },
+  ]);
+  expect(await run("clients --namespace nowhere")).toMatchObject({ stdout: "" });
 });
 
 test.each([

@@ -38,14 +38,15 @@ export const MANAGE_EN = {
     "warning: a namespace has no quota, and {node} has memory for a store of about {capacity}. That namespace could raise the memory alarm for all.",
 
   "clients.intro":
-    "Shows the clients that have a lease, with their claims and their recent load on the leader. It needs the operator's NATS user.",
+    "Shows the clients that have a lease or have used the leader lately, the busiest first, with their claims and their load. It needs the operator's NATS user.",
   "clients.list": "show the clients (the default)",
   "clients.evict": "refuse the renewals of the client with this name or lease, so that its lease runs out",
   "clients.example": "take the locks from a holder that is stuck",
   "clients.exit": "Exit codes: 0 success, 1 failure, 2 wrong usage or several such clients, 3 no such client.",
-  "clients.none": "no client has a lease.",
+  "clients.none": "no client has a lease or has used the leader lately.",
+  "clients.unlisted": "The load of {count} less busy {count|client|clients} is not listed.",
   "clients.isEvicted": "evicted",
-  "clients.unknown": 'no client has the name or the lease "{client}".',
+  "clients.unknown": 'no client with a lease has the name or the lease "{client}".',
   "clients.ambiguous": '"{client}" fits {count} clients, so none was evicted; give the lease of one, or --namespace.',
   "clients.evicted": "The client {client} of {namespace} is evicted. Its lease runs out within {ttl}.",
   "clients.ended": "The lease of the client {client} of {namespace} has ended. The client may not know that yet.",
@@ -69,5 +70,6 @@ export const MANAGE_EN = {
   "column.claims": "claims",
   "column.requests": "requests",
   "column.traffic": "traffic",
+  "column.time": "time",
   "column.lease": "lease",
 } as const;

@@ -35,14 +35,16 @@ export const MANAGE_ZH = {
   "capacity.unlimited":
     "警告：有命名空间未设配额，而 {node} 的内存只够容纳约 {capacity} 的数据。该命名空间可能触发影响所有人的内存告警。",
 
-  "clients.intro": "显示持有租约的客户端、它们的占位，以及近期给领导者带来的负载。需要使用运维人员的 NATS 用户。",
+  "clients.intro":
+    "显示持有租约或近期访问过领导者的客户端，以及它们的占位和负载，最繁忙的排在最前。需要使用运维人员的 NATS 用户。",
   "clients.list": "显示客户端（默认）",
   "clients.evict": "按名称或租约找到客户端，拒绝其续约，让租约自然到期",
   "clients.example": "从卡住的持有者手中收回锁",
   "clients.exit": "退出码：0 成功，1 失败，2 用法错误或匹配到多个客户端，3 没有这个客户端。",
-  "clients.none": "没有客户端持有租约。",
+  "clients.none": "没有客户端持有租约，近期也没有客户端访问过领导者。",
+  "clients.unlisted": "另有 {count} 个负载较低的客户端，其负载未列出。",
   "clients.isEvicted": "已驱逐",
-  "clients.unknown": "没有名称或租约为“{client}”的客户端。",
+  "clients.unknown": "持有租约的客户端中，没有名称或租约为“{client}”的。",
   "clients.ambiguous":
     "“{client}”匹配到 {count} 个客户端，因此未驱逐任何一个；请指定其中一个的租约，或加上 --namespace。",
   "clients.evicted": "已驱逐 {namespace} 的客户端 {client}，它的租约将在 {ttl} 内到期。",
@@ -67,5 +69,6 @@ export const MANAGE_ZH = {
   "column.claims": "占位",
   "column.requests": "请求",
   "column.traffic": "流量",
+  "column.time": "耗时占比",
   "column.lease": "租约",
 } as const;

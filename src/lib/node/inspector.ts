@@ -73,7 +73,7 @@ export class NodeInspector {
   coordinator: StoreCoordinator | null = null;
   listener: Pick<
     NatsClientListener,
-    "load" | "commandWaitMs" | "readWaitMs" | "useOfLease" | "expectedClusters"
+    "load" | "commandWaitMs" | "readWaitMs" | "useOfLease" | "recentClients" | "chargeSession" | "expectedClusters"
   > | null = null;
   rivals: Pick<Rivals, "current"> | null = null;
   typedMachine: CommandNames | null = null;

@@ -136,6 +136,7 @@ async function openClient(
   return commandsOver({
     cluster: clusterName,
     clusterId,
+    name: id,
     link,
     clock: realClock,
     random: Math.random,

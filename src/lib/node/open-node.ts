@@ -307,6 +307,7 @@ export class OpenNode {
       store: this.#resources.store,
       coordinator,
       useOfLease: (namespace, leaseId) => listener.useOfLease(namespace, leaseId),
+      recentClients: (namespace) => listener.recentClients(namespace),
       nowMs: () => this.#environment.clock.nowMs(),
     };
   }

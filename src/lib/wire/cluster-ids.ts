@@ -1,6 +1,6 @@
 /**
- * A client's side of the cluster ids in ClientRequest and ClientResponse (raft.proto). They concern a whole NATS
- * message, and are appended to it after it has been encoded, which protobuf reads as one message.
+ * A client's side of the cluster ids in ClientRequest and ClientResponse (raft.proto), and of its own name. They
+ * concern a whole NATS message, and are appended to it after it has been encoded, which protobuf reads as one message.
  */
 import { boundsProblem } from "./bounds.ts";
 import { requestEncoder, responseDecoder } from "./client-schema.ts";
@@ -26,6 +26,10 @@ export interface ResponseOrigin extends Responder {
 /** Returns the bytes that name `clusterId` in a request. Those for null ask the cluster for its id. */
 export const encodeExpectedCluster = (clusterId: string | null): Uint8Array =>
   copyOf(requestEncoder.encode({ clusterId: clusterId ?? "" }).finish(true));
+
+/** Returns the bytes that name the client in a request. */
+export const encodeClientName = (name: string): Uint8Array =>
+  copyOf(requestEncoder.encode({ clientName: Buffer.from(name) }).finish(true));
 
 /** Returns null unless `bytes` are a response that names its cluster. */
 export function responderIn(bytes: Uint8Array): ResponseOrigin | null {

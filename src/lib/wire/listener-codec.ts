@@ -216,12 +216,15 @@ export interface ClientMessage {
   readonly batch: readonly Uint8Array[] | null;
   /** The cluster that the message is meant for. It is "" if the sender asks for the id, and null if it does not. */
   readonly clusterId: string | null;
+  /** The sender's name as UTF-8, or null. It is a view of the message. */
+  readonly clientName: Uint8Array | null;
 }
 
 export function clientMessageFrom(bytes: Uint8Array): ClientMessage {
   const wire = boundsProblem(bytes, CLIENT_BATCH) === null ? tryDecode(RequestSchema, bytes) : null;
   const requests = wire?.batch?.requests ?? [];
-  return { batch: requests.length === 0 ? null : requests, clusterId: wire?.clusterId ?? null };
+  const clientName = wire?.clientName?.length ? wire.clientName : null;
+  return { batch: requests.length === 0 ? null : requests, clusterId: wire?.clusterId ?? null, clientName };
 }
 
 /** Returns the bytes that are appended to a response to name its cluster (`cluster-ids.ts`). */

@@ -1,6 +1,8 @@
-/** `graft clients`: lists the clients that have a lease, and evicts one. */
+/** `graft clients`: lists the clients that have a lease or have used the leader lately, and evicts one. */
 import { formatSize, formatSpan } from "../../../i18n/format.ts";
 import { printable, tableLines } from "../../../i18n/text-width.ts";
+import { isGraftError } from "../../../lib/errors.ts";
+import type { ClientUse, RecentClient, RecentClients } from "../../../lib/operations/client-load.ts";
 import type { ClientStatus } from "../../../lib/operations/manage/messages.ts";
 import type { Operator } from "../../../lib/operations/manage/operator.ts";
 import { optionalFlag, parseName } from "../../args/arguments.ts";
@@ -12,7 +14,16 @@ import { asOperator, formatAge, shownOperand } from "../../framework/operator.ts
 import { thisProcess } from "../../framework/this-process.ts";
 import { manageTranslator, manageText as text } from "./shared.ts";
 
-const COLUMNS = ["client", "namespace", "ttl", "age", "claims", "requests", "traffic", "lease"] as const;
+const COLUMNS = ["client", "namespace", "ttl", "age", "claims", "requests", "traffic", "time", "lease"] as const;
+
+type ListedClient = ClientStatus | ClientWithoutLease;
+
+interface ClientWithoutLease {
+  readonly namespace: string;
+  /** The client's name, or else the prefix of its reply subjects. */
+  readonly client: string;
+  readonly load: ClientUse;
+}
 
 export const CLIENTS_COMMAND = defineCommand({
   name: "graft clients",
@@ -48,28 +59,60 @@ export const CLIENTS_COMMAND = defineCommand({
       const { scope, evicted, now } = settings;
       const clients = await operator.clients(scope);
       if (evicted !== undefined) return evict(run, operator, clients, evicted, now);
-      for (const client of clients) run.emitJson("client", client);
-      run.emitJson("clients", { count: clients.length });
-      if (clients.length > 0) run.print(table(run, clients).join("\n"));
-      else if (!run.json) run.printError(manageTranslator(run.language)("clients.none"));
+      show(run, clients, await operator.recentClients(scope).catch(noneIfUnknown));
       return 0;
     }),
   processEnvironment: () => thisProcess,
 });
 
-function table({ language }: CommandRun, clients: readonly ClientStatus[]): string[] {
+/** A leader of the previous release does not know the request. */
+function noneIfUnknown(error: unknown): RecentClients {
+  if (isGraftError(error) && error.code === "INVALID_REQUEST") return { items: [], count: 0 };
+  throw error;
+}
+
+function show(run: CommandRun, leases: readonly ClientStatus[], recent: RecentClients): void {
+  const translate = manageTranslator(run.language);
+  const clients = busiestFirst(leases, recent.items);
+  const unlisted = recent.count - recent.items.length;
+  for (const client of clients) run.emitJson("leaseId" in client ? "client" : "clientWithoutLease", client);
+  run.emitJson("clients", { count: leases.length, withoutLease: clients.length - leases.length, unlisted });
+  if (clients.length > 0) run.print(table(run, clients).join("\n"));
+  else if (!run.json) run.printError(translate("clients.none"));
+  if (unlisted > 0 && !run.json) run.printError(translate("clients.unlisted", { count: unlisted }));
+}
+
+/** Gives each recent client its lease, if it has one. The leases of the other clients follow. */
+function busiestFirst(leases: readonly ClientStatus[], recent: readonly RecentClient[]): ListedClient[] {
+  const unmatched = new Map(leases.map((lease) => [`${lease.namespace} ${lease.leaseId}`, lease]));
+  const active = recent.map(({ namespace, leaseId, ...load }): ListedClient => {
+    const key = `${namespace} ${leaseId}`;
+    const lease = unmatched.get(key);
+    unmatched.delete(key);
+    return lease === undefined ? { namespace, client: load.name ?? load.client, load } : { ...lease, load };
+  });
+  return [...active, ...unmatched.values()];
+}
+
+function table({ language }: CommandRun, clients: readonly ListedClient[]): string[] {
   const translate = manageTranslator(language);
-  const rows = clients.map(({ client, namespace, ttlMs, claims, load, leaseId, isEvicted, ...age }) => [
-    printable(client),
-    namespace,
-    formatSpan(ttlMs, language),
-    formatAge(age, language),
-    String(claims),
-    load === null ? "-" : `${load.requestsPerSecond.toFixed(1)}/s`,
-    load === null ? "-" : `${formatSize(Math.round(load.bytesPerSecond))}/s`,
-    printable(leaseId),
-    isEvicted ? translate("clients.isEvicted") : "",
-  ]);
+  const rows = clients.map((listed) => {
+    const { client, namespace, load } = listed;
+    const lease = "leaseId" in listed ? listed : null;
+    const cells = [
+      printable(client),
+      namespace,
+      lease && formatSpan(lease.ttlMs, language),
+      lease && formatAge(lease, language),
+      lease && String(lease.claims),
+      load && `${load.requestsPerSecond.toFixed(1)}/s`,
+      load && `${formatSize(Math.round(load.bytesPerSecond))}/s`,
+      load && `${Math.round(100 * load.cpuRatio)}%`,
+      lease && printable(lease.leaseId),
+      lease?.isEvicted ? translate("clients.isEvicted") : "",
+    ];
+    return cells.map((cell) => cell ?? "-");
+  });
   return tableLines([COLUMNS.map((column) => translate(`column.${column}`)), ...rows]);
 }
 

@@ -49,11 +49,11 @@ export class ClusterPin {
     return this.#choice.sharedRepliesLeft > 0;
   }
 
-  /** Returns an encoded ClientRequest that names the pinned cluster, or asks for the id. */
-  addressed(message: Uint8Array): Uint8Array {
+  /** Returns an encoded ClientRequest that names the pinned cluster, or asks for the id. `more` are other fields. */
+  addressed(message: Uint8Array, ...more: Uint8Array[]): Uint8Array {
     const { id } = this;
     if (this.#field === null || this.#field.id !== id) this.#field = { id, bytes: encodeExpectedCluster(id) };
-    return Buffer.concat([message, this.#field.bytes]);
+    return Buffer.concat([message, ...more, this.#field.bytes]);
   }
 
   /** Pins the cluster that has answered the client's question who listens, unless that cluster has a rival. */

@@ -67,6 +67,8 @@ export interface ClientConnection<Client> {
 }
 
 export interface ClientDeps extends Pick<ClientConnectionOptions, "cluster" | "clusterId" | "callTimeoutMs"> {
+  /** The name under which the leader reports the client's load. */
+  readonly name?: string | undefined;
   /** The client's namespace. If it is absent, the namespace `default` is used. */
   readonly namespace?: string;
   /** The prefix of the reply subjects, each of which adds one token. The default is a new inbox. */
@@ -142,7 +144,8 @@ async function openLink(options: ClientConnectionOptions): Promise<ClientDeps> {
   checkClientOptions(options);
   if (isRefusedBySimulation(realClock)) return neverSettled();
   const { cluster, clusterId, callTimeoutMs, ...nats } = options;
-  return { cluster, clusterId, callTimeoutMs, link: await connectNats(nats), clock: realClock, random: Math.random };
+  const link = await connectNats(nats);
+  return { cluster, clusterId, name: nats.name, callTimeoutMs, link, clock: realClock, random: Math.random };
 }
 
 /** Checks types at run time too, for JavaScript callers. `connectNats` checks the options of the connection. */
@@ -176,6 +179,7 @@ export function commandsOver({
   cluster,
   clusterId,
   namespace = DEFAULT_NAMESPACE,
+  name,
   inbox,
   link,
   clock,
@@ -189,6 +193,7 @@ export function commandsOver({
     link,
     clusterName: cluster,
     namespace,
+    name,
     inbox,
     route: activity.route,
     pin: { clusterId, onMoved },

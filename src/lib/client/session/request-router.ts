@@ -9,6 +9,7 @@
 import type { NatsLink } from "../../nats/link.ts";
 import { freeIfLarge } from "../../platform/large-buffers.ts";
 import { encodeBatch } from "../../wire/client-batches.ts";
+import { COMMAND_BYTES_MAX } from "../../wire/client-codec.ts";
 import type { ClusterPin } from "./cluster-pin.ts";
 import {
   type PendingRequest,
@@ -37,6 +38,9 @@ interface HeldMessage {
 export interface RequestRouterDeps {
   readonly link: NatsLink;
   readonly discoverySubject: string;
+  /** The encoded name of the client. It is empty if the client has none. */
+  readonly nameField: Uint8Array;
+  readonly payloadBytesMax: () => number;
   readonly pending: PendingRequests;
   readonly sent: SentMessages;
   readonly pin: ClusterPin;
@@ -176,11 +180,13 @@ export class RequestRouter {
   }
 
   #sendToListener(subject: string, all: readonly PendingRequest[], resends = 0): void {
-    const { link, sent, pin } = this.#deps;
+    const { link, sent, pin, nameField } = this.#deps;
     const [first] = all;
     if (first === undefined) return;
     const message = all.length === 1 ? first.bytes : encodeBatch(all.map((request) => request.bytes));
-    const bytes = pin.addressed(message);
+    // The name only serves diagnosis, so it must not make a message too large.
+    const hasRoom = message.length + nameField.length <= Math.min(this.#deps.payloadBytesMax(), COMMAND_BYTES_MAX);
+    const bytes = hasRoom ? pin.addressed(message, nameField) : pin.addressed(message);
     sent.publish({ subject, to: this.#listener, resends }, all, bytes);
     if (bytes !== message && link.isDrained === true) freeIfLarge(bytes);
   }

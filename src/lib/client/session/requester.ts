@@ -17,7 +17,7 @@ import { eventSender, reads, subscriptionToEvents, whoListens } from "../../nats
 import { realClock } from "../../platform/real-clock.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
-import { CLUSTER_FIELD_BYTES_MAX } from "../../wire/cluster-ids.ts";
+import { CLUSTER_FIELD_BYTES_MAX, encodeClientName } from "../../wire/cluster-ids.ts";
 import { LEADER_PING, listenerIn, numberIn } from "../../wire/listener-events.ts";
 import { copyOf } from "../../wire/protobuf.ts";
 import { ClusterPin, type ClusterPinOptions } from "./cluster-pin.ts";
@@ -48,6 +48,8 @@ export interface RequesterOptions {
    * The namespace to which the subjects of all requests must belong. If it is absent, the namespace `default` is used.
    */
   readonly namespace?: string;
+  /** The name under which the leader reports the load of these requests. */
+  readonly name?: string | undefined;
   /** The prefix of the reply subjects, each of which adds one token. The default is a new inbox. */
   readonly inbox?: string | undefined;
   readonly route?: ReplyRoute | undefined;
@@ -93,6 +95,7 @@ export class Requester {
     link,
     clusterName,
     namespace = DEFAULT_NAMESPACE,
+    name,
     inbox = newInboxIn(link, clusterName, namespace),
     route = new ReplyRoute(),
     pin = {},
@@ -114,6 +117,8 @@ export class Requester {
     this.#router = new RequestRouter({
       link,
       discoverySubject: whoListens(clusterName, namespace),
+      nameField: name ? encodeClientName(name) : new Uint8Array(),
+      payloadBytesMax: () => this.#bytesMax,
       pending: this.#pending,
       sent: this.#sent,
       pin: this.#pin,

@@ -39,9 +39,10 @@ import {
   reads,
   whoListens,
 } from "../../nats/subjects.ts";
-import type { ClientLoad, ClientUse } from "../../operations/client-load.ts";
+import type { ClientLoad, ClientUse, RecentClients } from "../../operations/client-load.ts";
 import { freeIfLarge } from "../../platform/large-buffers.ts";
 import { realClock } from "../../platform/real-clock.ts";
+import { isForStateMachine, type ProposeRequest } from "../../raft/driver/apply/envelope.ts";
 import {
   type ClientListener,
   type ClientRequest,
@@ -55,6 +56,7 @@ import {
 } from "../../raft/ports/client-listener.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
+import { CLIENT_NAME_BYTES_MAX } from "../../store/limits.ts";
 import { canonicalRequest } from "../../wire/canonical-request.ts";
 import { COMMAND_BYTES_MAX, RESPONSE_BYTES_MAX } from "../../wire/client-codec.ts";
 import { CLUSTER_FIELD_BYTES_MAX } from "../../wire/cluster-ids.ts";
@@ -68,6 +70,7 @@ import {
   RESPONSE_OVERHEAD_BYTES,
 } from "../../wire/listener-codec.ts";
 import { encodeImportedReplies, encodeListensEvent, rollCallIn } from "../../wire/listener-events.ts";
+import { storeCommands } from "../../wire/store-codec.ts";
 import { Rivals } from "../transport/rivals.ts";
 import { clusterRefusal } from "./cluster-check.ts";
 import { ExpectedClusters } from "./expected-clusters.ts";
@@ -241,6 +244,16 @@ export class NatsClientListener implements ClientListener {
     return this.#accounts.useOfLease(namespace, leaseId, this.#clock.nowMs());
   }
 
+  /** With a namespace of null, it lists the clients of all namespaces. */
+  recentClients(namespace: string | null): RecentClients {
+    return this.#accounts.recent(namespace, this.#clock.nowMs());
+  }
+
+  /** Adds the time of a typed command to the load of the client that has sent it. */
+  chargeSession(sessionId: number, tookMs: number): void {
+    this.#accounts.chargeSession(sessionId, tookMs);
+  }
+
   /** How long the oldest command in the queue has waited, or 0 if there is none. */
   get commandWaitMs(): number {
     return this.#commands.waitMs;
@@ -316,7 +329,7 @@ export class NatsClientListener implements ClientListener {
   }
 
   #receive({ subject, bytes, reply }: LinkFrame, kind: SubjectKind): void {
-    const { batch, clusterId } = clientMessageFrom(bytes);
+    const { batch, clusterId, clientName } = clientMessageFrom(bytes);
     this.counters.requests += batch?.length ?? 1;
     if (!isAnswerable(this.#clusterName, { subject, reply })) {
       this.counters.unanswerable += batch?.length ?? 1;
@@ -337,6 +350,8 @@ export class NatsClientListener implements ClientListener {
     client.bytes += bytes.length;
     const answers = this.#answersTo(reply, batch !== null, clusterId === "");
     const sender = { client, isImported: isImported(reply), answers };
+    // The clients of another NATS account share the prefix of their reply subjects, so no name fits their account.
+    if (client.name === null && !sender.isImported) client.name = nameIn(clientName);
     let position = 0;
     for (const each of requests) this.#handleRequest(each, kind, token, sender, position++);
   }
@@ -379,8 +394,14 @@ export class NatsClientListener implements ClientListener {
       if (changes) this.#answerCommand(sender, position, response);
       else this.#answer(sender, position, response, false);
     };
+    if (request.type === "propose") this.#noteCommand(sender.client, request);
     if (request.type === "read") this.#reads.submit(sender.client, request, respond);
     else this.#commands.submit(sender.client, request, respond);
+  }
+
+  #noteCommand(client: ClientAccount, request: ProposeRequest): void {
+    if (isForStateMachine(request)) this.#accounts.noteSession(request.clientId, client);
+    else client.leaseId = grantedLeaseId(request.command) ?? client.leaseId;
   }
 
   /** The session keeps a result, so the client gets one that could not be sent in time with its next attempt. */
@@ -422,6 +443,19 @@ export class NatsClientListener implements ClientListener {
   #dropped(): void {
     this.counters.droppedDisconnected += 1;
   }
+}
+
+const nameIn = (bytes: Uint8Array | null): string | null =>
+  bytes === null || bytes.length > CLIENT_NAME_BYTES_MAX ? null : Buffer.from(bytes).toString();
+
+/** The first byte of a StoreCommand or an ExtendedCommand with `grant_lease`. Other commands are not decoded here. */
+const GRANT_LEASE_TAG = 0x1a;
+/** No valid grant is longer than this. */
+const GRANT_BYTES_MAX = 1024;
+
+function grantedLeaseId(command: Uint8Array): string | null {
+  if (command[0] !== GRANT_LEASE_TAG || command.length > GRANT_BYTES_MAX) return null;
+  return storeCommands.decode(command)?.grantLease?.id ?? null;
 }
 
 const RESULT_NOT_SENT = failureResponse("UNCERTAIN", "the result of the command could not be sent in time", true);

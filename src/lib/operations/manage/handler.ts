@@ -31,7 +31,7 @@ import {
   type StoreRefusal,
   storeResults,
 } from "../../wire/store-codec.ts";
-import type { ClientUse } from "../client-load.ts";
+import type { ClientUse, RecentClients } from "../client-load.ts";
 import type { OperatorHandler } from "../operator/listener.ts";
 import {
   type ChangeRequest,
@@ -51,6 +51,7 @@ export interface ManagedNode {
     leaseDeadlineMs(lease: StoredLease, namespace: Namespace): number | null;
   };
   useOfLease(namespace: string, leaseId: string): ClientUse | null;
+  recentClients(namespace: string | null): RecentClients;
   nowMs(): number;
 }
 
@@ -71,7 +72,7 @@ export const manageHandler =
 const isChange = (request: ListRequest | ChangeRequest): request is ChangeRequest =>
   ["create", "setLimits", "delete", "evict"].includes(request.type);
 
-async function list(node: ManagedNode, request: ListRequest): Promise<ListingPage<object>> {
+async function list(node: ManagedNode, request: ListRequest): Promise<ListingPage<object> | RecentClients> {
   const { host, store, coordinator } = node;
   // A listing must not show half of a large change.
   do await resultOf((respond) => host.confirmLeader(respond));
@@ -79,8 +80,10 @@ async function list(node: ManagedNode, request: ListRequest): Promise<ListingPag
   const ageOf: AgeOf = (revision) => coordinator.ageOf(revision);
   if (request.type === "namespaces")
     return namespacePage(store.namespaces, request.after, (each) => coordinator.watcherCountIn(each));
+  if (request.namespace === null) return node.recentClients(null);
   const namespace = store.namespaces.get(request.namespace);
   if (namespace === null) throw noSuchNamespace(request.namespace);
+  if (request.type === "recentClients") return node.recentClients(namespace.name);
   if (request.type === "namespace")
     return { items: [listedNamespace(namespace, coordinator.watcherCountIn(namespace))], next: null };
   if (request.type === "locks") return lockPage(namespace, { ...request, kind: KINDS[request.kind] }, ageOf);

@@ -15,13 +15,14 @@ import {
   type JsonShape,
   listOf,
   oneOf,
+  optional,
   orNull,
   recordOf,
   shaped,
   tagged,
 } from "../../wire/json-checks.ts";
 import { isName } from "../../wire/names.ts";
-import type { ClientUse } from "../client-load.ts";
+import type { ClientUse, RecentClient, RecentClients } from "../client-load.ts";
 
 export const MANAGE_VERB = "manage";
 
@@ -34,6 +35,8 @@ export type ListRequest =
   /** The page holds this one namespace. */
   | { readonly type: "namespace"; readonly namespace: string }
   | { readonly type: "clients"; readonly namespace: string; readonly client: string | null; readonly after: string }
+  /** The answer is `RecentClients`. A namespace of null stands for all. */
+  | { readonly type: "recentClients"; readonly namespace: string | null }
   | {
       readonly type: "locks";
       readonly namespace: string;
@@ -65,6 +68,7 @@ const isRequest = tagged<ListRequest | ChangeRequest>({
   namespaces: { after: isText },
   namespace: { namespace: isName },
   clients: { namespace: isName, client: orNull(isText), after: isText },
+  recentClients: { namespace: orNull(isName) },
   locks: { namespace: isName, kind: oneOf(...CLAIM_KINDS), prefix: isText, after: isText },
   create: { namespace: isName, limits: recordOf(isCount) },
   setLimits: { namespace: isName, limits: recordOf(isCount) },
@@ -97,6 +101,25 @@ export const isListedNamespace = shaped<ListedNamespace>({
 
 const AGE = { ageMs: isNumber, mayBeOlder: isFlag };
 
+const USE = {
+  client: isText,
+  name: optional(isText),
+  requestsPerSecond: isNumber,
+  bytesPerSecond: isNumber,
+  cpuRatio: isNumber,
+};
+
+const isRecentClients = shaped<RecentClients>({
+  items: listOf(shaped<RecentClient>({ ...USE, namespace: isName, leaseId: orNull(isText) })),
+  count: isCount,
+});
+
+/** Returns null for any other message. */
+export function recentClientsFrom(bytes: Uint8Array): RecentClients | null {
+  const answer = objectIn(bytes);
+  return isRecentClients(answer) ? answer : null;
+}
+
 export const isClientStatus = shaped<ClientStatus>({
   ...AGE,
   namespace: isName,
@@ -107,9 +130,7 @@ export const isClientStatus = shaped<ClientStatus>({
   ephemeralKeys: isCount,
   isEvicted: isFlag,
   leftMs: orNull(isNumber),
-  load: orNull(
-    shaped<ClientUse>({ client: isText, requestsPerSecond: isNumber, bytesPerSecond: isNumber, cpuRatio: isNumber }),
-  ),
+  load: orNull(shaped<ClientUse>(USE)),
 });
 
 const isClaims = listOf(

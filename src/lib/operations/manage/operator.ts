@@ -27,6 +27,7 @@ import {
 } from "../../store/limits.ts";
 import type { ListedClaim, ListedLock, ListedNamespace } from "../../store/listings.ts";
 import type { Check } from "../../wire/json-checks.ts";
+import type { RecentClients } from "../client-load.ts";
 import { type OperatorChannel, type OperatorOptions, openOperatorChannel } from "../operator/channel.ts";
 import type { ClusterStatus } from "../operator/cluster-status.ts";
 import { requestStatus } from "../operator/status.ts";
@@ -42,6 +43,7 @@ import {
   isListedNamespace,
   type ListRequest,
   listingPageFrom,
+  recentClientsFrom,
 } from "./messages.ts";
 
 export interface DeleteNamespaceOptions {
@@ -189,6 +191,19 @@ export class Operator {
     for (const each of await this.namespaces())
       if (each.leases > 0) lists.push((await clientsOf(each.name).catch(nullIfUnknown)) ?? []);
     return lists.flat();
+  }
+
+  /**
+   * Returns the clients that have used the leader in the last 10 to 20 seconds, with or without a lease, the busiest
+   * first. The option selects a namespace.
+   * @throws GraftError UNKNOWN_NAMESPACE; INVALID_REQUEST if the leader runs 0.18.0 or older
+   */
+  async recentClients(options?: { readonly namespace?: string }): Promise<RecentClients> {
+    const { namespace } = checkedOptions("options", options, ["namespace"]);
+    const request = { type: "recentClients", namespace: namespace === undefined ? null : checkedName(namespace) };
+    const clients = recentClientsFrom(await this.#requests.send(encodeManageMessage(request), "read"));
+    if (clients === null) throw notUnderstood();
+    return clients;
   }
 
   /**

@@ -215,8 +215,8 @@ function jobMetrics({ totals, schedules, groups }: JobsReport): Metric[] {
 }
 
 function clientMetrics({ queued, refused, busiest }: ClientLoad): Metric[] {
-  const ofBusiest = (field: Exclude<keyof ClientUse, "client">): Series[] =>
-    busiest.map((use) => ({ labels: { client: use.client }, value: use[field] }));
+  const ofBusiest = (field: Exclude<keyof ClientUse, "client" | "name">): Series[] =>
+    busiest.map((use) => ({ labels: { client: use.client, ...(use.name && { name: use.name }) }, value: use[field] }));
   return [
     gauge("requests_queued", "Requests that wait for their client's turn.", by("kind", queued)),
     counter("requests_shed_total", "Requests that were refused because too many waited, or waited too long.", refused),
@@ -224,7 +224,7 @@ function clientMetrics({ queued, refused, busiest }: ClientLoad): Metric[] {
     gauge("client_bytes_per_second", "Bytes to and from the busiest clients.", ofBusiest("bytesPerSecond")),
     gauge(
       "client_cpu_ratio",
-      "The share of elapsed time spent on the reads of the busiest clients.",
+      "The share of elapsed time spent on the reads and typed commands of the busiest clients.",
       ofBusiest("cpuRatio"),
     ),
   ];

@@ -40,7 +40,7 @@ export interface Pipelining {
 export interface ReadSender {
   /** The prefix of the client's reply subjects. */
   readonly id: string;
-  /** The lease that the client has renewed most recently, or null. */
+  /** The lease that the client has taken or renewed most recently, or null. */
   readonly leaseId: string | null;
   /** What its reads with a `knownDigest` have cost since `costMs` was reset, and when the last one was served. */
   readonly repeatedReads: { costMs: number; lastAtMs: number };
