@@ -45,7 +45,7 @@ export const FINDINGS_EN = {
   "cpu.besideHandler":
     "{nodes} {count|is|are} also short of CPU: {count|it|they} waited for a core for {percents} of the last {time}, which slows every handler down. Give {count|it|them} more CPU.",
   slowHandler:
-    "the event loop of {node} was held up for {percent}% of the last {time}, mostly by {handler}. Every other call waits for that handler, so make it faster.",
+    "the event loop of {node} was held up for {percent}% of the last {time}, mostly by handlers, and above all by {handler}. Every other call waits for it, so make it faster or call it less often. graft clients shows who uses the time.",
 
   modules:
     "the nodes have different modules of the state machine: {modules}. Whichever node leads runs the commands, so finish the deployment.",

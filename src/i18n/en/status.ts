@@ -147,9 +147,9 @@ export const STATUS_EN = {
   "alarm.diskSlow.cpu":
     "{node} is short of CPU: a sync has taken {time}, and its event loop was held up for {percent}% of the time. Give it more CPU. If it has CPU to spare, look for a slow state machine.",
   "alarm.diskSlow.handler":
-    "a sync on {node} has taken {time}, while its event loop was held up for {percent}% of the time, mostly by {handler}. Make that handler faster. If the alarm stays, check the node's volume.",
+    "a sync on {node} has taken {time}, while its event loop was held up for {percent}% of the time, mostly by handlers, and above all by {handler}. Make that handler faster. If the alarm stays, check the node's volume.",
   "alarm.leaseTooShort.handler":
-    "the leader's lease keeps lapsing, because a majority takes {time} to answer {node}. Its event loop was held up for {percent}% of the time, mostly by {handler}. Make that handler faster.",
+    "the leader's lease keeps lapsing, because a majority takes {time} to answer {node}. Its event loop was held up for {percent}% of the time, mostly by handlers, and above all by {handler}. Make that handler faster.",
   "handler.command": "the command {name}",
   "handler.query": "the query {name}",
   "alarm.diskHung":

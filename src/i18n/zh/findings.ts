@@ -42,7 +42,7 @@ export const FINDINGS_ZH = {
   "cpu.besideHandler":
     "{nodes} 的 CPU 也不足：最近 {time} 内有 {percents} 的时间在等待 CPU，所有处理函数都会因此变慢。请增加 CPU。",
   slowHandler:
-    "最近 {time} 内，{node} 的事件循环有 {percent}% 的时间被耽搁，主要是因为{handler}。其他调用都要等待这个处理函数，请让它更快。",
+    "最近 {time} 内，{node} 的事件循环有 {percent}% 的时间被耽搁，主要是因为处理函数，其中耗时最多的是{handler}。其他调用都要等待它，请让它更快，或减少调用次数。graft clients 会显示是谁占用了这些时间。",
 
   modules: "各节点的状态机模块不同：{modules}。命令由当时的领导者执行，请完成这次部署。",
   "modules.one": "{nodes} 上是 {hash}",

@@ -137,9 +137,9 @@ export const STATUS_ZH = {
   "alarm.diskSlow.cpu":
     "{node} 的 CPU 不足：一次同步已耗时 {time}，它的事件循环有 {percent}% 的时间被耽搁。请给它更多 CPU；如果 CPU 尚有富余，请检查状态机是否太慢。",
   "alarm.diskSlow.handler":
-    "{node} 的一次同步已耗时 {time}，同时它的事件循环有 {percent}% 的时间被耽搁，主要是因为{handler}。请让这个处理函数更快；如果告警仍在，再检查该节点的存储卷。",
+    "{node} 的一次同步已耗时 {time}，同时它的事件循环有 {percent}% 的时间被耽搁，主要是因为处理函数，其中耗时最多的是{handler}。请让这个处理函数更快；如果告警仍在，再检查该节点的存储卷。",
   "alarm.leaseTooShort.handler":
-    "多数节点要 {time} 才能应答 {node}，导致领导者的租约反复失效。它的事件循环有 {percent}% 的时间被耽搁，主要是因为{handler}。请让这个处理函数更快。",
+    "多数节点要 {time} 才能应答 {node}，导致领导者的租约反复失效。它的事件循环有 {percent}% 的时间被耽搁，主要是因为处理函数，其中耗时最多的是{handler}。请让这个处理函数更快。",
   "handler.command": "命令 {name}",
   "handler.query": "查询 {name}",
   "alarm.diskHung":

@@ -124,7 +124,10 @@ export function assembleDriver(
     listener: openService(node, clusterId, rivals),
     stateMachine: node.machine,
     typedMachine: typedMachineOf(node),
-    onHandlerTime: (handler, tookMs) => node.inspector.cpuWaits.noteHandler(handler, tookMs),
+    onHandlerTime: (handler, tookMs, sessionId) => {
+      node.inspector.cpuWaits.noteHandler(handler, tookMs);
+      if (sessionId !== undefined) node.inspector.listener?.chargeSession(sessionId, tookMs);
+    },
     coordinator: (host) => {
       coordinator = new StoreCoordinator({
         host,

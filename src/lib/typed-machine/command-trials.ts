@@ -264,7 +264,7 @@ export class CommandTrials {
       const tried = run.run(command.command);
       const tookMs = clock.nowMs() - startMs;
       this.#order.charge(command.clientId, startMs, startMs + tookMs);
-      slowCalls?.tried(command.command, tookMs);
+      slowCalls?.tried(command, tookMs);
       // A slow trial may cost this node its leadership, and each successor too, so its entry may never commit.
       const isSlow = tookMs > state.timing.heartbeatMs;
       if ("problem" in tried) return this.#refuseFailed(proposal, command, forecast, tried.problem, isSlow);

@@ -4,13 +4,16 @@
  * Each sample of the event loop counts with its lateness, or with the thread's wait for a core if that is longer. A CPU
  * limit stops a process for less than the period of the samples, so lateness alone can miss it.
  *
- * A handler of the typed state machine makes the loop late too. Of each sample, the handlers that have run since the
- * previous one get as much as they took. A handler that gets more than half of the time is named. On a busy host every
- * call takes longer, so quick calls that have only waited for a core get nothing, and the waits for a core are named
- * beside the handler.
+ * The handlers of the typed state machine make the loop late too. Of each sample, those that have run since the
+ * previous one get as much as all their calls took. If they get more than half of the time, the one with the largest
+ * sum is named. On a busy host every call takes longer, so calls that have only waited for a core get nothing, and the
+ * waits for a core are named beside the handler.
+ *
+ * Many quick calls can fill the thread in short turns, which make no timer late. So a handler is also named if the
+ * calls have taken more than half of all the time.
  */
 import { SLOW_SYNC_MS } from "../../raft/core/extensions/sync-time.ts";
-import { COUNTED_MS_MIN, type HandlerName } from "../../raft/driver/apply/slow-calls.ts";
+import type { HandlerName } from "../../raft/driver/apply/handler-names.ts";
 import type { CpuShortage, SlowHandler } from "../operator/node-status.ts";
 import type { TimeSpan } from "./leader-change/stalls.ts";
 
@@ -45,32 +48,34 @@ export interface SyncCause extends Partial<HandlerCause> {
 
 /** Sums of time by handler. */
 class HandlerTimes {
-  readonly #times = new Map<string, { readonly handler: HandlerName; readonly ms: number }>();
+  readonly #msByName = { command: new Map<string, number>(), query: new Map<string, number>() };
   totalMs = 0;
-  count = 0;
 
-  add(handler: HandlerName, ms: number): void {
-    const key = `${handler.kind} ${handler.name}`;
-    this.#times.set(key, { handler, ms: ms + (this.#times.get(key)?.ms ?? 0) });
+  add({ kind, name }: HandlerName, ms: number): void {
+    const sums = this.#msByName[kind];
+    sums.set(name, ms + (sums.get(name) ?? 0));
     this.totalMs += ms;
-    this.count += 1;
   }
 
   addShareOf(other: HandlerTimes, share: number): void {
-    for (const { handler, ms } of other.#times.values()) this.add(handler, share * ms);
+    for (const { handler, ms } of other.#sums()) this.add(handler, share * ms);
   }
 
-  /** Returns a handler with more than `ms`, or null. */
-  above(ms: number): HandlerName | null {
-    return [...this.#times.values()].find((time) => time.ms > ms)?.handler ?? null;
+  /** Returns the handler with the largest sum if all together have more than `ms`, and otherwise null. */
+  largestIfAbove(ms: number): HandlerName | null {
+    return this.totalMs > ms ? (this.#sums().sort((a, b) => b.ms - a.ms)[0]?.handler ?? null) : null;
+  }
+
+  #sums(): { readonly handler: HandlerName; readonly ms: number }[] {
+    return (["command", "query"] as const).flatMap((kind) =>
+      [...this.#msByName[kind]].map(([name, ms]) => ({ handler: { kind, name }, ms })),
+    );
   }
 }
 
 interface Wait extends TimeSpan {
-  /** The calls since the previous sample. */
+  /** The calls since the previous sample, unless they have only waited for a core. */
   readonly calls: HandlerTimes | null;
-  /** How much of the wait those calls explain. */
-  readonly callsMs: number;
   /** How much of the wait was for a core. */
   readonly waitedMs: number;
 }
@@ -83,7 +88,7 @@ interface Waits {
   /** The share for which the thread has waited for a core. */
   readonly coreShare: number;
   readonly longestMs: number;
-  /** The handler that has taken more than half of the waits. */
+  /** The handler with the most time, if the handlers have taken more than half of the waits. */
   readonly handler: HandlerName | null;
 }
 
@@ -99,13 +104,11 @@ export class CpuWaits {
 
   note(nowMs: number, lateMs: number, waitedMs: number): void {
     this.#isMeasured = true;
-    const calls = this.#calls;
+    const calls = (this.#calls?.totalMs ?? 0) - waitedMs >= WAIT_MS_MIN ? this.#calls : null;
     this.#calls = null;
     const ms = Math.max(lateMs, waitedMs);
-    if (ms < WAIT_MS_MIN) return;
-    const areCallsSlow = calls !== null && calls.totalMs - waitedMs >= calls.count * COUNTED_MS_MIN;
-    const callsMs = areCallsSlow ? Math.min(ms, calls.totalMs) : 0;
-    this.#waits.push({ fromMs: nowMs - ms, untilMs: nowMs, calls, callsMs, waitedMs });
+    if (ms < WAIT_MS_MIN && calls === null) return;
+    this.#waits.push({ fromMs: ms < WAIT_MS_MIN ? nowMs : nowMs - ms, untilMs: nowMs, calls, waitedMs });
     while ((this.#waits[0]?.untilMs ?? nowMs) < nowMs - KEPT_MS) this.#waits.shift();
   }
 
@@ -113,11 +116,11 @@ export class CpuWaits {
   shortage(nowMs: number): { readonly cpuShortage?: CpuShortage; readonly slowHandler?: SlowHandler } {
     const time = { fromMs: nowMs - SHORTAGE_WINDOW_MS, untilMs: nowMs };
     const { percent, share, repeatedShare, coreShare, handler } = this.#within(time);
-    if (repeatedShare < SHORTAGE_SHARE) return {};
+    const isHeldUp = repeatedShare >= SHORTAGE_SHARE;
     const shortage = { waitedPercent: percent, windowMs: SHORTAGE_WINDOW_MS };
-    if (handler === null) return { cpuShortage: shortage };
-    const slowHandler = { ...handler, ...shortage };
-    if (coreShare < SHORTAGE_SHARE * share) return { slowHandler };
+    const slowHandler = isHeldUp && handler !== null ? { ...handler, ...shortage } : this.#fillingHandler(time);
+    if (slowHandler === null) return isHeldUp ? { cpuShortage: shortage } : {};
+    if (!isHeldUp || coreShare < SHORTAGE_SHARE * share) return { slowHandler };
     return { slowHandler, cpuShortage: { ...shortage, waitedPercent: Math.round(100 * coreShare) } };
   }
 
@@ -143,6 +146,19 @@ export class CpuWaits {
     return isCpu ? { cause: "cpu", waitedPercent } : { waitedPercent };
   }
 
+  /** Returns the handler with the most time, if the calls have taken more than half of `time`. */
+  #fillingHandler({ fromMs, untilMs }: TimeSpan): SlowHandler | null {
+    const windowMs = untilMs - fromMs;
+    const samples = this.#waits.flatMap((wait) => (wait.untilMs > fromMs ? (wait.calls ?? []) : []));
+    const handlers = new HandlerTimes();
+    for (const calls of samples) handlers.addShareOf(calls, 1);
+    // The longest sample does not count towards the half, because a pause of the process may have fallen into a call.
+    const longestMs = samples.reduce((ms, { totalMs }) => Math.max(ms, totalMs), 0);
+    const handler = handlers.largestIfAbove(windowMs / 2 + longestMs);
+    const waitedPercent = Math.round(100 * Math.min(1, handlers.totalMs / windowMs));
+    return handler && { ...handler, waitedPercent, windowMs };
+  }
+
   #judged({ fromMs, untilMs }: TimeSpan): Waits {
     const spanMs = Math.min(KEPT_MS, Math.max(JUDGED_MS_MIN, untilMs - fromMs));
     return this.#within({ fromMs: untilMs - spanMs, untilMs });
@@ -153,19 +169,20 @@ export class CpuWaits {
     let sumMs = 0;
     let coreMs = 0;
     let longestMs = 0;
-    for (const { fromMs, untilMs, calls, callsMs, waitedMs } of this.#waits) {
+    for (const { fromMs, untilMs, calls, waitedMs } of this.#waits) {
       const ms = Math.max(0, Math.min(untilMs, time.untilMs) - Math.max(fromMs, time.fromMs));
+      if (ms === 0) continue;
       const part = ms / (untilMs - fromMs);
       sumMs += ms;
       coreMs += part * waitedMs;
       longestMs = Math.max(longestMs, ms);
-      if (calls !== null && ms > 0) handlers.addShareOf(calls, part * (callsMs / calls.totalMs));
+      if (calls !== null) handlers.addShareOf(calls, part * Math.min(1, (untilMs - fromMs) / calls.totalMs));
     }
     const spanMs = Math.max(1, time.untilMs - time.fromMs);
     const share = Math.min(1, sumMs / spanMs);
     const repeatedShare = (sumMs - longestMs) / spanMs;
     const coreShare = Math.min(1, coreMs / spanMs);
-    const handler = handlers.above(sumMs / 2);
+    const handler = handlers.largestIfAbove(sumMs / 2);
     return { percent: Math.round(100 * share), share, repeatedShare, coreShare, longestMs, handler };
   }
 }

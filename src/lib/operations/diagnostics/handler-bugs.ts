@@ -6,7 +6,7 @@
  * of a function, because V8 names a function after the key under which it was found.
  */
 import { types } from "node:util";
-import type { HandlerName } from "../../raft/driver/apply/slow-calls.ts";
+import type { HandlerName } from "../../raft/driver/apply/handler-names.ts";
 import { QuietPeriods } from "../../raft/driver/quiet-periods.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { Logger } from "../../raft/ports/log.ts";

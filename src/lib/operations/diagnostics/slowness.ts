@@ -114,7 +114,7 @@ function diskAlarm({ self: { id } }: ServerState, syncMs: number, why: SyncCause
 }
 
 const heldUpBy = ({ handler, handlerKind, waitedPercent }: Partial<HandlerCause>): string =>
-  `while the event loop was held up for ${waitedPercent}% of the time, mostly by the ${handlerKind} ${JSON.stringify(handler)}: make that handler faster`;
+  `while the event loop was held up for ${waitedPercent}% of the time, mostly by handlers, and above all by the ${handlerKind} ${JSON.stringify(handler)}: make that handler faster`;
 
 /**
  * The leader cannot tell whether it is slow itself or all links are, and longer timeouts would keep a slow leader in

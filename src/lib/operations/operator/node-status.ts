@@ -68,7 +68,7 @@ export interface CpuShortage {
   readonly windowMs: number;
 }
 
-/** The handler of the typed state machine that took most of the time for which the node's event loop was held up. */
+/** The typed handler that took the most time, while the handlers held up the node's event loop or filled its time. */
 export interface SlowHandler extends CpuShortage {
   readonly kind: "command" | "query";
   readonly name: string;
@@ -173,7 +173,7 @@ export interface NodeStatus {
   readonly endedAlarms?: readonly EndedAlarm[];
   /** Present if the node is short of CPU. That is no alarm. */
   readonly cpuShortage?: CpuShortage;
-  /** Present if one handler holds up the event loop. `cpuShortage` then counts only the waits for a core. */
+  /** Present if typed handlers hold up the event loop. `cpuShortage` then counts only the waits for a core. */
   readonly slowHandler?: SlowHandler;
 }
 

@@ -54,7 +54,7 @@ test.each([
   ["the thread also waits a little for a core", withCommands({ earn: 450 }, 350, 100), true],
   ["it is slow because the thread waits for a core", withCommands({ earn: 353 }, 350, 350), false],
   ["something else takes most of the time", withCommands({ earn: 150 }, 350), false],
-  ["three handlers share the time", withCommands({ earn: 200, spend: 140, count: 140 }, 350), false],
+  ["it takes the most of three that share the time", withCommands({ spend: 140, earn: 200, count: 140 }, 350), true],
 ])("a handler is named in place of the CPU only if it holds up the event loop: %s", (_, waits, isNamed) => {
   const shortage = { waitedPercent: 70, windowMs: 10_000 };
   const slowHandler = { kind: "command", name: "earn", ...shortage };
@@ -88,6 +88,39 @@ test("a handler is not blamed for stalls during which it has not run", () => {
     waits.note(atMs, 500, 0);
   }
   expect(Object.keys(waits.shortage(10_000))).toEqual(["cpuShortage"]);
+});
+
+/** Notes, every 100 ms for 10 s, `count` queries of 0.5 ms for each name and then a sample. */
+function withQuickQueries(count: Record<string, number>, lateMs: number): CpuWaits {
+  const waits = new CpuWaits();
+  for (let atMs = 100; atMs <= 10_000; atMs += 100) {
+    for (const [name, calls] of Object.entries(count))
+      for (let call = 0; call < calls; call += 1) waits.noteHandler({ kind: "query", name }, 0.5);
+    waits.note(atMs, lateMs, 0);
+  }
+  return waits;
+}
+
+test.each([
+  ["make the event loop late", { seatMap: 160 }, 70, 70],
+  ["run in short turns, so that no timer is late", { seatMap: 160 }, 1, 80],
+  ["belong to two handlers", { prices: 70, seatMap: 90 }, 1, 80],
+])("many quick queries are named by their sum if they %s", (_, count, lateMs, waitedPercent) => {
+  expect(withQuickQueries(count, lateMs).shortage(10_000)).toEqual({
+    slowHandler: { kind: "query", name: "seatMap", waitedPercent, windowMs: 10_000 },
+  });
+});
+
+test("quick queries are not named if they leave the thread time, and are not blamed for a slow sync", () => {
+  expect(withQuickQueries({ seatMap: 80 }, 1).shortage(10_000)).toEqual({});
+  expect(withQuickQueries({ seatMap: 160 }, 1).causeOf(400, LAST_SECONDS)).toEqual({ cause: "disk", waitedPercent: 0 });
+});
+
+test("a handler is not named for a single pause that has fallen into one of its calls", () => {
+  const waits = new CpuWaits();
+  waits.noteHandler({ kind: "query", name: "seatMap" }, 6000);
+  waits.note(10_000, 6000, 0);
+  expect(waits.shortage(10_000)).toEqual({});
 });
 
 test("stalls that are shorter than the usual period are measured while detail is needed", () => {

@@ -3,8 +3,9 @@ import { createHash } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { connect, startNode } from "../../../../src/index.ts";
+import { connect, connectOperator, startNode } from "../../../../src/index.ts";
 import { startBroker } from "../../../../src/lab/broker/server.ts";
+import { ClientAccounts } from "../../../../src/lib/node/server/flow/client-accounts.ts";
 import { CpuWaits } from "../../../../src/lib/operations/diagnostics/cpu-waits.ts";
 import { clusterStatus } from "../../../../src/lib/operations/operator/status.ts";
 import { STEADY, testFolder } from "../../../support/live-cluster.ts";
@@ -26,6 +27,7 @@ test("a node reports the module that it has loaded, the bugs of its handlers, an
   const broker = await startBroker({ port: 0 });
   onTestFinished(() => broker.close());
   const noteHandler = vi.spyOn(CpuWaits.prototype, "noteHandler");
+  const chargeSession = vi.spyOn(ClientAccounts.prototype, "chargeSession");
   const lines: string[] = [];
   const node = await startNode({
     cluster: { name: "hotel", size: 1 },
@@ -38,7 +40,7 @@ test("a node reports the module that it has loaded, the bugs of its handlers, an
   });
   onTestFinished(() => node.close());
   const target = { cluster: "hotel", servers: broker.url, callTimeoutMs: 30_000 };
-  const graft = await connect(target);
+  const graft = await connect({ ...target, name: "desk" });
   onTestFinished(() => graft.close());
   const { commands, queries } = graft.machine<never>();
 
@@ -60,6 +62,14 @@ test("a node reports the module that it has loaded, the bugs of its handlers, an
   expect(lines.join()).not.toMatch(/cents|secret|priceOf/);
 
   await commands.earn();
+  const operator = await connectOperator(target);
+  onTestFinished(() => operator.close());
+  const [desk] = (await operator.recentClients()).items;
+  expect(desk?.name).toBe("desk");
+  expect(chargeSession).toHaveBeenCalledWith(
+    expect.any(Number),
+    expect.toSatisfy((ms) => ms >= 19),
+  );
   await queries.total();
   const timed = noteHandler.mock.calls
     .filter(([, tookMs]) => tookMs >= 19)

@@ -106,6 +106,11 @@ export class Sessions {
     return this.#own === null || this.#typed !== null;
   }
 
+  /** Whether applying an entry may run a typed handler, as it does until the log holds outcomes. */
+  get appliesTypedCommands(): boolean {
+    return this.#typed?.hasOutcomes === false;
+  }
+
   /** Returns the name of the typed handler that runs `call`, or undefined if there is none. */
   handlerOf(kind: "command" | "query", call: Uint8Array): string | undefined {
     return this.#typed?.handlerOf(kind, call);
