@@ -82,13 +82,19 @@ export {
 } from "./lib/operations/nats-config/nats-config.ts";
 export type { NatsPermissions } from "./lib/operations/nats-config/permissions.ts";
 export type { OperatorOptions } from "./lib/operations/operator/channel.ts";
-export type { ClusterState, ClusterStatus, MemberStatus } from "./lib/operations/operator/cluster-status.ts";
+export type {
+  ClusterState,
+  ClusterStatus,
+  MemberSilence,
+  MemberStatus,
+} from "./lib/operations/operator/cluster-status.ts";
 export type { MissingQuorum } from "./lib/operations/operator/missing-quorum.ts";
 export type {
   Alarm,
   CpuShortage,
   EndedAlarm,
   ExpectedCluster,
+  HeldCommands,
   MachineStatus,
   NamespacesStatus,
   NodeStatus,

@@ -75,3 +75,10 @@ export function formatTime(wallMs: number): string {
   const offsetMs = new Date(wallMs).getTimezoneOffset() * 60_000;
   return new Date(wallMs - offsetMs).toISOString().slice(0, 23).replace("T", " ");
 }
+
+/** The same with the offset of that zone, such as `2026-12-21 16:11:47.007+08:00`. */
+export function formatTimeWithZone(wallMs: number): string {
+  const minutes = -new Date(wallMs).getTimezoneOffset();
+  const hoursAndMinutes = new Date(Math.abs(minutes) * 60_000).toISOString().slice(11, 16);
+  return `${formatTime(wallMs)}${minutes < 0 ? "-" : "+"}${hoursAndMinutes}`;
+}

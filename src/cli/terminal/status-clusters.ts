@@ -6,6 +6,7 @@ import { answersIn, type ClusterStatus } from "../../lib/operations/operator/clu
 import type { ExpectedCluster } from "../../lib/operations/operator/node-status.ts";
 import { type AnsweringCluster, clustersIn, type OtherCluster } from "../../lib/operations/operator/strangers.ts";
 import { supersedes } from "../../lib/wire/lineage.ts";
+import type { Finding } from "./finding-list.ts";
 
 /**
  * Whether another cluster has a quorum, and the described one was not restored from it. Nothing then shows which one is
@@ -68,7 +69,7 @@ export function otherClusterLines(status: ClusterStatus, language: Language): st
 }
 
 /** Returns the other clusters that clients ask this one for. A former leader may still report one too. */
-export function expectedClustersOf(status: ClusterStatus): ExpectedCluster[] {
+function expectedClustersOf(status: ClusterStatus): ExpectedCluster[] {
   const longestLast = answersIn(status)
     .filter(({ report }) => report?.clusterId === status.clusterId)
     .flatMap(({ expectedClusters = [] }) => expectedClusters)
@@ -77,9 +78,10 @@ export function expectedClustersOf(status: ClusterStatus): ExpectedCluster[] {
   return [...byId.values()].sort((a, b) => a.clusterId.localeCompare(b.clusterId, "en"));
 }
 
-export function expectedClusterTexts(status: ClusterStatus, language: Language): string[] {
+export function expectedClusterFindings(status: ClusterStatus, language: Language): Finding[] {
   return expectedClustersOf(status).map(({ clusterId: expected, durationMs }) => {
     const key = supersedes(status.clusterId ?? "", expected) ? "expected.replaced" : "expected.lost";
-    return statusTranslator(language)(key, { expected, time: formatSpan(durationMs, language) });
+    const text = statusTranslator(language)(key, { expected, time: formatSpan(durationMs, language) });
+    return { node: null, subject: `expected ${expected}`, level: "warning", text };
   });
 }

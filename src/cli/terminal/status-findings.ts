@@ -1,6 +1,6 @@
 /** What `graft status` says about the trouble of applications and their jobs, and about alarms that have ended. */
 import { findingsTranslator } from "../../i18n/findings-messages.ts";
-import { formatSpan, formatTime } from "../../i18n/format.ts";
+import { formatSpan, formatTimeWithZone } from "../../i18n/format.ts";
 import type { Language } from "../../i18n/language.ts";
 import { handlerText } from "../../i18n/status-messages.ts";
 import type {
@@ -16,67 +16,55 @@ import { type ClusterStatus, isNonMember } from "../../lib/operations/operator/c
 import type { EndedAlarm, NodeStatus } from "../../lib/operations/operator/node-status.ts";
 import { DEFAULT_NAMESPACE } from "../../lib/raft/ports/store.ts";
 import type { EntryAge } from "../../lib/store/entry-age.ts";
+import type { Finding } from "./finding-list.ts";
 
 type Translate = ReturnType<typeof findingsTranslator>;
-
-export interface Warning {
-  readonly line: string;
-  /** The number of findings that the line stands for. */
-  readonly count: number;
-}
-
-const JOB_TROUBLES = ["failed", "overdue", "unserved", "failing"] as const;
 
 export const answersOfMembers = ({ nodes }: ClusterStatus): NodeStatus[] =>
   nodes.flatMap((node) => (isNonMember(node) ? [] : (node.detail ?? [])));
 
-export function applicationWarnings({ application = {}, jobs }: ClusterStatus, language: Language): Warning[] {
+/** While a handler is named, the waits, lost leases and late runs that it causes are left out. */
+export function applicationFindings(status: ClusterStatus, isHandlerNamed: boolean, language: Language): Finding[] {
   const translate = findingsTranslator(language);
+  const { application = {}, jobs } = status;
   const { limits, longWaits, expiredLeases, futureRuns, overruns, pausedSchedules } = application;
-  const warning = (text: string, namespace = DEFAULT_NAMESPACE): Warning => ({
-    line:
-      namespace === DEFAULT_NAMESPACE ? translate("warning", { text }) : translate("warningIn", { namespace, text }),
-    count: 1,
+  const warning = (subject: unknown[], text: string): Finding => ({
+    node: null,
+    subject: JSON.stringify(subject),
+    level: "warning",
+    text,
   });
-  const warningsOf = <Item extends { readonly namespace: string }>(
+  const findingsOf = <Item extends { readonly namespace: string }>(
     kind: "limits" | "longWaits" | "expiredLeases" | "futureRuns" | "overruns",
     list: FindingList<Item> | undefined,
+    subjectOf: (item: Item) => unknown,
     describe: (item: Item, translate: Translate) => string,
-  ): Warning[] => {
+  ): Finding[] => {
     if (list === undefined) return [];
-    const listed = list.items.map((item) => warning(describe(item, translate), item.namespace));
-    const count = list.count - list.items.length;
-    return count > 0 ? [...listed, { line: translate(`more.${kind}`, { count }), count }] : listed;
+    const listed = list.items.map((item) => ({
+      ...warning([kind, item.namespace, subjectOf(item)], describe(item, translate)),
+      namespace: item.namespace,
+    }));
+    const count = list.count - listed.length;
+    if (count === 0) return listed;
+    return [...listed, { ...warning([kind], translate(`more.${kind}`, { count })), moreCount: count }];
   };
+  const ofJobs = (kind: "failed" | "overdue" | "unserved" | "failing"): Finding[] => {
+    const count = jobs?.[kind] ?? 0;
+    return count > 0 ? [warning([kind, count], translate(`jobs.${kind}`, { count }))] : [];
+  };
+  const unlessHandler = (findings: Finding[]): Finding[] => (isHandlerNamed ? [] : findings);
   return [
-    ...warningsOf("limits", limits, limitText),
-    ...warningsOf("longWaits", longWaits, waitText),
-    ...warningsOf("expiredLeases", expiredLeases, expiryText),
-    ...JOB_TROUBLES.flatMap((kind) => (jobs?.[kind] ? warning(translate(`jobs.${kind}`, { count: jobs[kind] })) : [])),
-    ...warningsOf("futureRuns", futureRuns, futureText),
-    ...warningsOf("overruns", overruns, overrunText),
-    ...(pausedSchedules ? [warning(pausedText(pausedSchedules, translate))] : []),
-  ];
-}
-
-/** What `--watch` compares to learn whether the findings have changed. It leaves out their ages and amounts. */
-export function essenceOfFindings(status: ClusterStatus): unknown {
-  const { limits, longWaits, expiredLeases, futureRuns, overruns, pausedSchedules, areClientsUnknown } =
-    status.application ?? {};
-  return [
-    limits?.items.map(({ namespace, limit }) => `${namespace} ${limit}`).sort(),
-    longWaits?.items.map(({ namespace, name }) => `${namespace} ${name}`).sort(),
-    expiredLeases?.items.map(({ namespace, client }) => [namespace, client]),
-    futureRuns?.items.map(({ namespace, name }) => `${namespace} ${name}`).sort(),
-    overruns?.items.map(({ namespace, name }) => `${namespace} ${name}`).sort(),
-    pausedSchedules,
-    areClientsUnknown,
-    status.nodes.map(({ detail }) => [
-      detail?.cpuShortage !== undefined,
-      detail?.slowHandler?.name,
-      detail?.moduleHash,
-    ]),
-    status.alarms.map(({ values }) => [values.cause, values.handler]),
+    ...findingsOf("limits", limits, ({ limit }) => limit, limitText),
+    ...unlessHandler(findingsOf("longWaits", longWaits, ({ kind, name }) => [kind, name], waitText)),
+    ...unlessHandler(findingsOf("expiredLeases", expiredLeases, ({ client, names }) => [client, names], expiryText)),
+    ...ofJobs("failed"),
+    ...unlessHandler(ofJobs("overdue")),
+    ...ofJobs("unserved"),
+    ...ofJobs("failing"),
+    ...findingsOf("futureRuns", futureRuns, ({ name }) => name, futureText),
+    ...unlessHandler(findingsOf("overruns", overruns, ({ name }) => name, overrunText)),
+    ...(pausedSchedules ? [warning(["paused", pausedSchedules], pausedText(pausedSchedules, translate))] : []),
   ];
 }
 
@@ -116,7 +104,7 @@ function endedText({ type, node, values, message }: EndedAlarm, language: Langua
 }
 
 /** Quotes a name that a client has chosen, which may be empty or contain spaces and commas. */
-const quoted = (name: string): string => JSON.stringify(name);
+export const quoted = (name: string): string => JSON.stringify(name);
 
 function ageText({ ageMs, mayBeOlder }: EntryAge, translate: Translate): string {
   const time = formatSpan(ageMs, translate.language);
@@ -159,7 +147,7 @@ const futureText = ({ name, runner, dueMs, aheadMs }: FutureRun, translate: Tran
   translate("future", {
     name: quoted(name),
     runner: quoted(runner),
-    due: formatTime(dueMs),
+    due: formatTimeWithZone(dueMs),
     time: formatSpan(aheadMs, translate.language),
   });
 
@@ -173,7 +161,7 @@ function pausedText({ count, items }: FindingList<PausedSchedule>, translate: Tr
   return translate("paused", { count, names: listText(names, count, translate) });
 }
 
-function listText(shown: readonly string[], total: number, translate: Translate): string {
+export function listText(shown: readonly string[], total: number, translate: Translate): string {
   const names = shown.join(translate("separator"));
   return total > shown.length ? translate("andMore", { names, count: total - shown.length }) : names;
 }

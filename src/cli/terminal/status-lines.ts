@@ -3,7 +3,7 @@
  * of the nodes, the store and the last leader change. Counts of zero and empty namespaces are left out.
  */
 import { findingsTranslator } from "../../i18n/findings-messages.ts";
-import { formatBytes, formatSize, formatTime } from "../../i18n/format.ts";
+import { formatBytes, formatSize, formatTimeWithZone } from "../../i18n/format.ts";
 import type { Language } from "../../i18n/language.ts";
 import { type NumberFormat, SHORT_NUMBERS, WHOLE_NUMBERS } from "../../i18n/large-numbers.ts";
 import { translatorFor } from "../../i18n/messages.ts";
@@ -22,7 +22,7 @@ import type { Alarm, NodeStatus, StoreUsage } from "../../lib/operations/operato
 import { clustersById, conflictLines, hasRival, otherClusterLines } from "./status-clusters.ts";
 import { endedAlarmLines } from "./status-findings.ts";
 import { memberLines, verdictLines } from "./status-verdict.ts";
-import { alarmsAbout, badNewsOf } from "./status-warnings.ts";
+import { badNewsOf } from "./status-warnings.ts";
 
 const COLUMNS = ["node", "role", "term", "applied", "lag", "version", "log", "state"] as const;
 const COUNTS = ["keys", "leases", "holders", "schedules", "shards"] as const;
@@ -78,7 +78,8 @@ function cellsOf(status: ClusterStatus, node: MemberStatus, language: Language, 
   const appliedIndex = node.appliedIndex === null ? null : numbers.index(node.appliedIndex);
   const roleName = role && translatorFor(language)(role === "learner" ? "members.learner" : `role.${role}`);
   const log = detail?.report ? formatBytes(detail.report.logBytes) : null;
-  const state = statusTranslator(language)(`node.${node.problem ?? stateOfReady(alarmsAbout(status, id))}`);
+  const alarms = status.alarms.filter((alarm) => alarm.node === id);
+  const state = statusTranslator(language)(`node.${node.problem ?? stateOfReady(alarms)}`);
   return [id, roleName, term, appliedIndex, lag, version, log, state].map((cell) => printable(String(cell ?? "-")));
 }
 
@@ -100,14 +101,13 @@ function notesOf(status: ClusterStatus, language: Language): string[] {
       ...machineNotes(latest, nodes, language),
       ...jobNotes(status, language),
     );
-  for (const { id, detail } of nodes) {
-    const subject = detail?.namespaces.refusedSubject;
-    const hasAlarm = alarmsAbout(status, id).some(({ type }) => type === "permissions");
-    if (subject && !hasAlarm) notes.push(translate("namespacesRefused", { node: id, subject }));
-  }
+  notes.push(...badNewsOf(status, language).notes);
   if (why !== null)
     notes.push(
-      translate("lastChange", { time: formatTime(why.atMs), why: whySentence(translatorFor(language), why, false) }),
+      translate("lastChange", {
+        time: formatTimeWithZone(why.atMs),
+        why: whySentence(translatorFor(language), why, false),
+      }),
       ...endedAlarmLines(status, language),
     );
   const limited = nodes.filter(({ detail, problem }) => detail === null && problem !== "down");

@@ -1,14 +1,18 @@
 /** The first lines of `graft status`: the state of the cluster, what is wrong with its members, and the next step. */
+import { findingsTranslator } from "../../i18n/findings-messages.ts";
+import { formatSpan, formatTimeWithZone } from "../../i18n/format.ts";
 import type { Language } from "../../i18n/language.ts";
 import { statusTranslator } from "../../i18n/status-messages.ts";
 import type { ClusterStatus, MemberStatus } from "../../lib/operations/operator/cluster-status.ts";
 import {
+  commandsHeldByDownMembers,
   cutOffMembers,
   hasWorkingQuorum,
   unreachedFollowers,
   unreachedLeader,
   votersOutAtLastQuorum,
 } from "../../lib/operations/operator/findings.ts";
+import { listText, quoted } from "./status-findings.ts";
 import { badNewsOf } from "./status-warnings.ts";
 
 /** A voter whose disk is full or hangs is named by its alarm. */
@@ -71,10 +75,26 @@ function joinersAlone({ state, nodes }: ClusterStatus): string[] {
 const hearsOtherKey = ({ detail }: MemberStatus): boolean =>
   detail?.waitingFor?.type === "admission" && detail.waitingFor.keyMismatch !== undefined;
 
-/** Names the members that are unreached, out or cut off, and the former members that still run. */
-export function memberLines(status: ClusterStatus, language: Language): string[] {
+/** Says since when each member that is down has been silent, and which typed commands it holds up. */
+function downLines(status: ClusterStatus, language: Language): string[] {
   const translate = statusTranslator(language);
   const lines: string[] = [];
+  for (const { id: node, silence } of status.nodes) {
+    if (silence === undefined) continue;
+    const values = { node, since: formatTimeWithZone(silence.sinceMs), time: formatSpan(silence.forMs, language) };
+    lines.push(translate(silence.mayBeLonger ? "down.sinceElection" : "down.since", values));
+  }
+  for (const { node, names, count } of commandsHeldByDownMembers(status))
+    lines.push(
+      translate("down.holds", { node, count, names: listText(names.map(quoted), count, findingsTranslator(language)) }),
+    );
+  return lines;
+}
+
+/** Names the members that are down, unreached, out or cut off, and the former members that still run. */
+export function memberLines(status: ClusterStatus, language: Language): string[] {
+  const translate = statusTranslator(language);
+  const lines = downLines(status, language);
   const unreached = unreachedFollowers(status);
   if (unreached.length > 0)
     lines.push(translate("unreached.followers", { count: unreached.length, nodes: unreached.join(", ") }));

@@ -1,6 +1,6 @@
 /**
- * The alarms and warnings that stand under the first line of `graft status`. An alarm makes the cluster unhealthy, and
- * a warning changes no state. A warning is left out if an alarm of the same node says the same.
+ * Builds the list of alarms and warnings from which `graft status` prints, with or without `--watch`. Findings that say
+ * the same get the same subject, so the list keeps one of them (`finding-list.ts`).
  */
 import { findingsTranslator } from "../../i18n/findings-messages.ts";
 import { formatSize, formatSpan } from "../../i18n/format.ts";
@@ -9,36 +9,99 @@ import { alarmText, handlerText, statusTranslator } from "../../i18n/status-mess
 import type { ClusterStatus } from "../../lib/operations/operator/cluster-status.ts";
 import type { Alarm, NodeStatus } from "../../lib/operations/operator/node-status.ts";
 import { MEMORY_WARNING_PERCENT, type MemoryUsage } from "../../lib/raft/ports/memory.ts";
-import { expectedClusterTexts } from "./status-clusters.ts";
-import { answersOfMembers, applicationWarnings, type Warning } from "./status-findings.ts";
+import { DEFAULT_NAMESPACE } from "../../lib/raft/ports/store.ts";
+import { type Finding, Findings } from "./finding-list.ts";
+import { expectedClusterFindings } from "./status-clusters.ts";
+import { answersOfMembers, applicationFindings } from "./status-findings.ts";
 
 const SHOWN_HASH_CHARACTERS = 12;
+
+/** These alarms only say that something waits. On a node with a slow handler, it waits for that handler. */
+const WAITING: readonly Alarm["type"][] = ["commandsQueued", "readsQueued", "leaseTooShort"];
 
 export interface BadNews {
   readonly alarms: readonly string[];
   readonly warnings: readonly string[];
+  readonly notes: readonly string[];
   /** Such as "1 alarm and 2 warnings", or null if there are neither. */
   readonly counts: string | null;
+  /** It changes with the findings, but not with their ages and amounts. */
+  readonly essence: readonly string[];
 }
 
 export function badNewsOf(status: ClusterStatus, language: Language): BadNews {
   const translate = statusTranslator(language);
-  const alarms = status.alarms.map((alarm) => translate("alarm", { text: alarmTextIn(status, alarm, language) }));
-  const ofCluster = [expectedClusterTexts, memoryTexts, handlerTexts, cpuTexts, machineTexts, moduleTexts]
-    .flatMap((textsOf) => textsOf(status, language))
-    .map((text): Warning => ({ line: findingsTranslator(language)("warning", { text }), count: 1 }));
-  const warnings = [...ofCluster, ...applicationWarnings(status, language)];
-  const count = warnings.reduce((sum, warning) => sum + warning.count, 0);
+  const { all, essence } = findingsOf(status, language);
+  const linesOf = (level: Finding["level"]): string[] =>
+    all.filter((finding) => finding.level === level).map((finding) => lineOf(finding, language));
+  const alarms = linesOf("alarm");
+  const count = all.reduce((sum, { level, moreCount = 1 }) => sum + (level === "warning" ? moreCount : 0), 0);
   const counts = [
     ...(alarms.length > 0 ? [translate("count.alarms", { count: alarms.length })] : []),
     ...(count > 0 ? [translate("count.warnings", { count })] : []),
   ];
   return {
     alarms,
-    warnings: warnings.map(({ line }) => line),
+    warnings: linesOf("warning"),
+    notes: linesOf("note"),
     counts: counts.length === 0 ? null : counts.join(translate("count.and")),
+    essence,
   };
 }
+
+function lineOf({ level, text, namespace = DEFAULT_NAMESPACE, moreCount }: Finding, language: Language): string {
+  if (level === "alarm") return statusTranslator(language)("alarm", { text });
+  if (level === "note" || moreCount !== undefined) return text;
+  const translate = findingsTranslator(language);
+  return namespace === DEFAULT_NAMESPACE ? translate("warning", { text }) : translate("warningIn", { namespace, text });
+}
+
+function findingsOf(status: ClusterStatus, language: Language): Findings {
+  const findings = new Findings();
+  const answers = answersOfMembers(status);
+  const ofAlarm = (alarm: Alarm, subject = subjectOf(alarm)): Finding => ({
+    node: alarm.node,
+    subject,
+    level: "alarm",
+    text: alarmTextIn(status, alarm, language),
+  });
+  const handlers = [
+    ...status.alarms.filter(({ values }) => values.handler !== undefined).map((alarm) => ofAlarm(alarm)),
+    ...answers.flatMap((answer) => handlerFindings(answer, language)),
+  ];
+  findings.add(...handlers);
+  for (const alarm of status.alarms) {
+    const cause = WAITING.includes(alarm.type) ? handlers.find(({ node }) => node === alarm.node) : undefined;
+    findings.add(ofAlarm(alarm, cause?.subject));
+  }
+  findings.add(...expectedClusterFindings(status, language));
+  findings.add(...answers.flatMap((answer) => memoryFindings(answer, language)));
+  findings.add(...answers.flatMap((answer) => permissionFindings(answer, language)));
+  findings.add(
+    ...cpuFindings(
+      answers.filter(({ id }) => !findings.has(id, "cpu")),
+      language,
+    ),
+  );
+  findings.add(...machineFindings(status, language), ...moduleFindings(status, language));
+  findings.add(...applicationFindings(status, handlers.length > 0, language));
+  return findings;
+}
+
+/** An alarm that has measured its cause is about that cause. */
+function subjectOf({ type, values }: Alarm): string {
+  if (values.handler !== undefined) return handlerSubject(values.handlerKind, values.handler);
+  return String(values.cause ?? (values.namespace === undefined ? type : `${type} ${values.namespace}`));
+}
+
+const handlerSubject = (kind: unknown, name: string | number): string => `${kind ?? "command"} ${name}`;
+
+const warning = (node: string | null, subject: string, text: string): Finding => ({
+  node,
+  subject,
+  level: "warning",
+  text,
+});
 
 /** Adds to an alarm what the note or warning that it replaces would have said. */
 function alarmTextIn(status: ClusterStatus, alarm: Alarm, language: Language): string {
@@ -52,18 +115,12 @@ function alarmTextIn(status: ClusterStatus, alarm: Alarm, language: Language): s
   return translate("memory.alarm", { text, use: memoryUse(node ?? "", memory, language) });
 }
 
-export const alarmsAbout = ({ alarms }: ClusterStatus, id: string): Alarm[] => alarms.filter(({ node }) => node === id);
-
-/** Whether the node is near the memory alarm, or beyond it. */
-export const isShortOfMemory = (memory: MemoryUsage | undefined): memory is MemoryUsage =>
-  memory !== undefined && memory.budgetPercent >= MEMORY_WARNING_PERCENT;
-
-const memoryTexts = (status: ClusterStatus, language: Language): string[] =>
-  answersOfMembers(status).flatMap(({ id, memory }) =>
-    isShortOfMemory(memory) && !alarmsAbout(status, id).some(({ type }) => type === "memory")
-      ? statusTranslator(language)("memory.warning", { use: memoryUse(id, memory, language) })
-      : [],
-  );
+function memoryFindings({ id, memory }: NodeStatus, language: Language): Finding[] {
+  if (memory === undefined || memory.budgetPercent < MEMORY_WARNING_PERCENT) return [];
+  return [
+    warning(id, "memory", statusTranslator(language)("memory.warning", { use: memoryUse(id, memory, language) })),
+  ];
+}
 
 const memoryUse = (node: string, memory: MemoryUsage, language: Language): string =>
   statusTranslator(language)("memory.use", {
@@ -75,22 +132,24 @@ const memoryUse = (node: string, memory: MemoryUsage, language: Language): strin
     residentLimit: formatSize(memory.residentLimitBytes),
   });
 
-const handlerTexts = (status: ClusterStatus, language: Language): string[] =>
-  answersOfMembers(status).flatMap(({ id: node, slowHandler }) => {
-    if (slowHandler === undefined) return [];
-    const { kind, name, waitedPercent: percent, windowMs } = slowHandler;
-    if (alarmsAbout(status, node).some(({ values }) => values.handler === name)) return [];
-    const handler = handlerText(kind, name, language);
-    return findingsTranslator(language)("slowHandler", { node, handler, percent, time: formatSpan(windowMs) });
-  });
+function permissionFindings({ id: node, namespaces: { refusedSubject } }: NodeStatus, language: Language): Finding[] {
+  if (refusedSubject === null) return [];
+  const text = statusTranslator(language)("namespacesRefused", { node, subject: refusedSubject });
+  return [{ node, subject: "permissions", level: "note", text }];
+}
+
+function handlerFindings({ id: node, slowHandler }: NodeStatus, language: Language): Finding[] {
+  if (slowHandler === undefined) return [];
+  const { kind, name, waitedPercent: percent, windowMs } = slowHandler;
+  const values = { node, handler: handlerText(kind, name, language), percent, time: formatSpan(windowMs) };
+  return [warning(node, handlerSubject(kind, name), findingsTranslator(language)("slowHandler", values))];
+}
 
 /** Nodes often share a host, so one line names all that are short of CPU and have no slow handler. */
-function cpuTexts(status: ClusterStatus, language: Language): string[] {
+function cpuFindings(answers: readonly NodeStatus[], language: Language): Finding[] {
   const translate = findingsTranslator(language);
-  const short = answersOfMembers(status).filter(
-    ({ id, cpuShortage }) => cpuShortage && !alarmsAbout(status, id).some(({ values }) => values.cause === "cpu"),
-  );
-  const textOf = (key: "cpu" | "cpu.besideHandler", nodes: readonly NodeStatus[]): string[] => {
+  const short = answers.filter(({ cpuShortage }) => cpuShortage !== undefined);
+  const findingOf = (key: "cpu" | "cpu.besideHandler", nodes: readonly NodeStatus[]): Finding[] => {
     const shortages = nodes.flatMap(({ cpuShortage }) => cpuShortage ?? []);
     if (shortages[0] === undefined) return [];
     const text = translate(key, {
@@ -99,22 +158,22 @@ function cpuTexts(status: ClusterStatus, language: Language): string[] {
       percents: shortages.map(({ waitedPercent }) => `${waitedPercent}%`).join(translate("separator")),
       time: formatSpan(shortages[0].windowMs),
     });
-    return [text];
+    return [warning(null, `${key} ${nodes.map(({ id }) => id)}`, text)];
   };
   const withHandler = short.filter(({ slowHandler }) => slowHandler !== undefined);
   const others = short.filter(({ slowHandler }) => slowHandler === undefined);
-  return [...textOf("cpu.besideHandler", withHandler), ...textOf("cpu", others)];
+  return [...findingOf("cpu.besideHandler", withHandler), ...findingOf("cpu", others)];
 }
 
 /** The cluster refuses typed commands until the state machine has started. */
-function machineTexts(status: ClusterStatus, language: Language): string[] {
+function machineFindings(status: ClusterStatus, language: Language): Finding[] {
   const logs = answersOfMembers(status).flatMap(({ machine }) => machine?.logs ?? []);
   const isWaiting = logs.length > 0 && logs.every((logged) => logged === "nothing");
-  return isWaiting ? [statusTranslator(language)("machine.waits")] : [];
+  return isWaiting ? [warning(null, "machine", statusTranslator(language)("machine.waits"))] : [];
 }
 
 /** Names the modules only while they differ. A node without a hash differs from none. */
-function moduleTexts(status: ClusterStatus, language: Language): string[] {
+function moduleFindings(status: ClusterStatus, language: Language): Finding[] {
   const translate = findingsTranslator(language);
   const nodesByHash = new Map<string, string[]>();
   for (const { id, moduleHash } of answersOfMembers(status)) {
@@ -126,5 +185,6 @@ function moduleTexts(status: ClusterStatus, language: Language): string[] {
   const modules = [...nodesByHash].map(([hash, nodes]) =>
     translate("modules.one", { hash: hash.slice(0, SHOWN_HASH_CHARACTERS), nodes: nodes.join(translate("separator")) }),
   );
-  return [translate("modules", { modules: modules.join(translate("modules.separator")) })];
+  const text = translate("modules", { modules: modules.join(translate("modules.separator")) });
+  return [warning(null, `modules ${modules}`, text)];
 }

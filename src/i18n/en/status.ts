@@ -49,6 +49,11 @@ export const STATUS_EN = {
   "unreached.followers":
     "The leader hears from {nodes}, but no answer comes through this NATS server. Unless {count|that node has|those nodes have} only just started, check the routes between the NATS servers, and that all have the same configuration and give the nodes the operator's subjects.",
 
+  "down.since": "{node} has not answered the leader since {since}, which is {time} ago.",
+  "down.sinceElection":
+    "{node} has not answered since {since} or earlier, which is at least {time} ago. This leader has never heard from it.",
+  "down.holds":
+    "{node} holds up the {count|command|commands} {names}. Start it with a state machine that has {count|it|them}, or remove it.",
   lastQuorum:
     "One more failure would stop the writes, because {nodes} {count|is|are} out. Bring {count|it|them} back before you stop or replace another node.",
   "cutOff.nats":

@@ -42,6 +42,9 @@ export const STATUS_ZH = {
   "unreached.followers":
     "领导者能收到 {nodes} 的消息，但通过这台 NATS 服务器得不到应答。除非节点刚刚启动，否则请检查 NATS 服务器之间的路由，以及各服务器的配置是否一致、是否向节点开放了运维主题。",
 
+  "down.since": "{node} 自 {since} 起没有应答过领导者，至今已有 {time}。",
+  "down.sinceElection": "{node} 最晚自 {since} 起就没有应答，至今至少已有 {time}。现任领导者从未收到过它的消息。",
+  "down.holds": "{node} 使 {count} 个命令无法执行：{names}。请用包含相应命令的状态机启动它，或将它移出集群。",
   lastQuorum: "{nodes} 目前不可用，再有一个节点故障，写入就会停止。在停止或替换其他节点之前，请先恢复 {nodes}。",
   "cutOff.nats":
     "其他成员能联系上领导者，{node} 却联系不上。如果一直如此，请检查它与 NATS 的连接，以及它所连 NATS 服务器的路由和配置。",

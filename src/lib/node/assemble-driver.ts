@@ -177,11 +177,16 @@ export function assembleDriver(
   return { driver, tracing };
 }
 
-function typedMachineOf({ own, options, environment }: NodeParts): DriverDeps["typedMachine"] {
+function typedMachineOf({ own, options, environment, inspector }: NodeParts): DriverDeps["typedMachine"] {
   const names = own?.commandNames;
   const { announcedByAll } = environment;
   const hasRunWithoutMachine = options.hasAlwaysHadMachine === false;
-  return names && ((host) => new DriverPort({ ...host, names, announcedByAll, hasRunWithoutMachine }));
+  if (names === undefined) return undefined;
+  return (host) => {
+    const port = new DriverPort({ ...host, names, announcedByAll, hasRunWithoutMachine });
+    inspector.holdingUp = (command) => port.holdingUp(command);
+    return port;
+  };
 }
 
 function isFoundedWithMachine({ options, storage, self }: NodeParts, { voters }: Configuration): boolean {

@@ -18,6 +18,7 @@ import { JobMonitor } from "../operations/jobs/monitor.ts";
 import { RepeatedReading } from "../operations/jobs/repeated-reading.ts";
 import type {
   Alarm,
+  HeldCommands,
   MachineStatus,
   NamespacesStatus,
   NodeStatus,
@@ -63,6 +64,7 @@ export interface RunningParts {
 const QUOTA_ALARM_SHARE = 0.95;
 /** Bounds the size of a status, and the number of series in the metrics. */
 const REPORTED_NAMESPACES_MAX = 50;
+const REPORTED_COMMANDS_MAX = 10;
 
 export class NodeInspector {
   readonly metrics: NodeMetrics;
@@ -77,6 +79,9 @@ export class NodeInspector {
   > | null = null;
   rivals: Pick<Rivals, "current"> | null = null;
   typedMachine: CommandNames | null = null;
+  typedCommands: readonly string[] = [];
+  /** Returns the members that hold up a typed command. */
+  holdingUp: ((command: string) => readonly NodeId[]) | null = null;
   moduleHash: string | null = null;
   delays: DelayMonitor | null = null;
   diskLag: DiskLagMonitor | null = null;
@@ -141,6 +146,13 @@ export class NodeInspector {
     return { ...(endedAlarms.length > 0 && { endedAlarms }), ...this.cpuWaits.shortage(nowMs) };
   }
 
+  #heldCommands(): HeldCommands[] {
+    const byNode = new Map<NodeId, string[]>();
+    for (const name of this.typedCommands)
+      for (const node of this.holdingUp?.(name) ?? []) byNode.set(node, [...(byNode.get(node) ?? []), name]);
+    return [...byNode].map(([node, all]) => ({ node, names: all.slice(0, REPORTED_COMMANDS_MAX), count: all.length }));
+  }
+
   status(): NodeStatus {
     const { id, incarnation, version, link } = this.#deps;
     const { running, moduleHash } = this;
@@ -171,6 +183,7 @@ export class NodeInspector {
     const memory = running.memory();
     const notReady = whyNotReady(running.state, report, alarms, this.diskLag?.isLagging);
     const machine = this.typedMachine && machineStatusOf(this.typedMachine, running.state);
+    const heldCommands = this.#heldCommands();
     return {
       ...known,
       notReady,
@@ -178,7 +191,7 @@ export class NodeInspector {
       waitingFor: null,
       alarms,
       ...(memory && { memory }),
-      ...(machine && { machine }),
+      ...(machine && { machine: { ...machine, ...(heldCommands.length > 0 && { heldCommands }) } }),
     };
   }
 }

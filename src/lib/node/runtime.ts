@@ -97,6 +97,7 @@ export class NodeRuntime implements NodeApi {
       openNode({ ...options, hasAlwaysHadMachine: machine !== null && !wasStore }, this.#deps.environment);
     this.#node = await openWithMachineCheck(folder, machine?.kind ?? "store", open);
     this.#node.inspector.moduleHash = moduleHash;
+    this.#node.inspector.typedCommands = machine?.commands ?? [];
     if (this.#isClosing) await this.#node.close();
     const { identity, formation, latest } = this.#opened();
     this.#isRestart = formation !== null;

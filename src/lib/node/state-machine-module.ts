@@ -27,7 +27,11 @@ import { type HandlerWrapper, wrappedDefinition, wrappedMachine } from "./wrappe
 const MODULE_ALLOWED =
   "the path or file: URL of a module that exports createStateMachine, or the result of defineMachine as its default";
 
-export type LoadedMachine = StateMachineFactory & { readonly kind: MachineKind };
+export type LoadedMachine = StateMachineFactory & {
+  readonly kind: MachineKind;
+  /** The names of the commands of a typed state machine. */
+  readonly commands?: readonly string[];
+};
 
 const METHODS = ["apply", "query", "snapshot", "restore"] as const;
 
@@ -105,7 +109,7 @@ async function typedFactory(
       throw unusable(file, `initial failed: ${reasonOf(cause)}`, cause);
     }
   };
-  return Object.assign(create, { kind: "typed" } as const);
+  return Object.assign(create, { kind: "typed", commands: Object.keys(definition.commands) } as const);
 }
 
 function bytesFactory(url: string, create: () => unknown, wrapper?: HandlerWrapper): StateMachineFactory {

@@ -71,6 +71,13 @@ export class CommandGate {
     return unannounced.length > 0 ? notStarted(awaited, BRING_BACK) : notCompared(awaited);
   }
 
+  /** Returns the other members for whose sake the leader would not run `command` now. */
+  holdingUp(leader: Leader, command: string): string[] {
+    const { names, comparison } = this.#deps;
+    const awaited = names.hasOutcomes ? [] : [...this.#withoutMachine(leader), ...comparison.awaited];
+    return [...new Set(idsOf([...awaited, ...this.#lacking(leader, names.matcher(command))]))];
+  }
+
   /** Whether a majority of the voters has told this leader which commands it knows. */
   hasAnnouncements(leader: Leader): boolean {
     return quorumProgress(this.#deps.state, leader, 1, ({ status }) => (status === undefined ? 0 : 1)) === 1;

@@ -70,6 +70,12 @@ export class DriverPort implements TypedMachinePort {
     return this.#gate.refusal(command);
   }
 
+  /** Returns the other members that hold up a command. Only a leader knows any. */
+  holdingUp(command: string): string[] {
+    const { role } = this.#deps.state;
+    return role.name === "leader" ? this.#gate.holdingUp(role, command) : [];
+  }
+
   wouldBeLate(clientId: number, waiting: readonly Proposal[], cutoffMs: number): boolean {
     return this.#trials.wouldBeLate(clientId, waiting, cutoffMs);
   }

@@ -1,8 +1,8 @@
 /** The warnings of `graft status` show the figures that the nodes have sent, in both languages. */
-import { expect, test } from "vitest";
-import { essenceOfFindings } from "../../../src/cli/terminal/status-findings.ts";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { statusLines } from "../../../src/cli/terminal/status-lines.ts";
-import { formatTime } from "../../../src/i18n/format.ts";
+import { badNewsOf } from "../../../src/cli/terminal/status-warnings.ts";
+import { formatTimeWithZone } from "../../../src/i18n/format.ts";
 import { alarmText } from "../../../src/i18n/status-messages.ts";
 import type { ApplicationFindings, LongWait } from "../../../src/lib/operations/application/findings.ts";
 import type { ClusterStatus } from "../../../src/lib/operations/operator/cluster-status.ts";
@@ -12,6 +12,7 @@ import { judged, statusOf } from "../../lib/operations/operator/statuses.ts";
 
 const HEALTHY = judged(["n1", "n2", "n3"].map((id) => statusOf(id)));
 const withFindings = (application: ApplicationFindings): ClusterStatus => ({ ...HEALTHY, application });
+const essenceOfFindings = (status: ClusterStatus) => badNewsOf(status, "en").essence;
 const one = <Item>(item: Item) => ({ count: 1, items: [item] });
 
 /** Returns the lines after the first that a cluster without any trouble does not have. */
@@ -93,7 +94,7 @@ test.each<[string, ApplicationFindings, string, RegExp]>([
   [
     "a run in the future",
     { futureRuns: one({ namespace: "default", name: "report", runner: "web-3", dueMs: 1e12, aheadMs: 7_200_000 }) },
-    `the last run of the schedule "report" was for ${formatTime(1e12)}, which is 2 h 00 m in the future, and no tick runs until then. Compare the clock of its replica "web-3"`,
+    `the last run of the schedule "report" was for ${formatTimeWithZone(1e12)}, which is 2 h 00 m in the future, and no tick runs until then. Compare the clock of its replica "web-3"`,
     /"report".*2 小时.*"web-3"/,
   ],
   [
@@ -102,11 +103,16 @@ test.each<[string, ApplicationFindings, string, RegExp]>([
     'the runs of the schedule "report" outlast its interval: the last one took 2.5 s. It has skipped 14 ticks in all',
     /"report".*2\.5 s.*14 个触发点.*\n另有 1 个定时任务/,
   ],
-  ["an unanswered request", { areClientsUnknown: true }, "Locks, leases and limits: unknown.", /未知/],
 ])("status names %s", (_, application, english, chinese) => {
   expect(addedLines(withFindings(application)).join("\n")).toContain(english);
   expect(addedLines(withFindings(application), "zh").join("\n")).toMatch(chinese);
   expect(essenceOfFindings(withFindings(application))).not.toEqual(essenceOfFindings(HEALTHY));
+});
+
+test("status names an unanswered request", () => {
+  const status = withFindings({ areClientsUnknown: true });
+  expect(addedLines(status).join("\n")).toContain("Locks, leases and limits: unknown.");
+  expect(addedLines(status, "zh").join("\n")).toMatch(/未知/);
 });
 
 test("a name that a client has chosen cannot move the cursor or begin a line", () => {
@@ -150,6 +156,89 @@ test.each([
   const alarm = { type, node: "n1", message: "", values };
   expect(alarmText(alarm, "en")).toMatch(/^(?!.*(CPU|connection)).*800 ms.*70%.*the command "earn"/);
   expect(alarmText(alarm, "zh")).toMatch(/^(?!.*(CPU|连接)).*800 ms.*70%.*命令 "earn"/);
+});
+
+const EARN = { kind: "command", name: "earn", waitedPercent: 90, windowMs: 10_000 } as const;
+const BY_EARN = { handler: "earn", handlerKind: "command", waitedPercent: 90 };
+const alarmOf = (type: string, values: object, node = "n1") => ({ type, node, message: "", values }) as never;
+const QUEUED = [alarmOf("commandsQueued", { waitMs: 3000 }), alarmOf("readsQueued", { waitMs: 500 })];
+const VICTIMS: ApplicationFindings = {
+  longWaits: { count: 3, items: [WAIT] },
+  expiredLeases: one({ ...EXPIRY, held: 1, names: ["a"], ephemeralKeys: 0 }),
+  overruns: one({ namespace: "default", name: "report", runMs: 2500, skipped: 14 }),
+};
+const withLeader = (more: Partial<NodeStatus>, application = VICTIMS): ClusterStatus => ({
+  ...judged([statusOf("n1", {}, more), statusOf("n2"), statusOf("n3")]),
+  application,
+});
+
+test.each([
+  [
+    "two alarms",
+    [alarmOf("diskSlow", { syncMs: 800, ...BY_EARN }), alarmOf("leaseTooShort", { roundTripMs: 800, ...BY_EARN })],
+  ],
+  ["only a warning", []],
+])("a handler that %s names is the one finding, and counts as the alarm of what waits for it", (_, alarms) => {
+  const status = withLeader({ slowHandler: EARN, alarms: [...alarms, ...QUEUED] });
+  expect(badNewsOf(status, "en")).toMatchObject({
+    alarms: [expect.stringMatching(/^ALARM: .*the command "earn"/)],
+    warnings: [],
+    counts: "1 alarm",
+  });
+  expect(status.alarms).toHaveLength(alarms.length + QUEUED.length);
+});
+
+test("status --watch does not print again when only the victims of a named handler change", () => {
+  const [before, after] = [{}, VICTIMS].map((application) => withLeader({ slowHandler: EARN }, application));
+  expect(essenceOfFindings(after)).toEqual(essenceOfFindings(before));
+});
+
+test("a named handler hides no slow disk, no reached limit, and no alarm of another node", () => {
+  const alarms = [alarmOf("diskSlow", { syncMs: 800, cause: "disk" }), alarmOf("readsQueued", { waitMs: 500 }, "n2")];
+  const status = withLeader({ slowHandler: EARN, alarms }, { limits: one(LIMIT) });
+  expect(badNewsOf(status, "en").counts).toBe("2 alarms and 2 warnings");
+});
+
+test("without a named handler, everything that waits is shown", () => {
+  expect(badNewsOf(withLeader({ alarms: QUEUED }), "en").counts).toBe("2 alarms and 5 warnings");
+});
+
+/** n3 does not answer, and the leader has not heard from it for 125 s. */
+function withN3Down(n3: object, more: Partial<NodeStatus> = {}): ClusterStatus {
+  const members = [
+    { id: "n1", role: "leader", silentMs: 0, behind: 0, replaying: false },
+    { id: "n3", role: "follower", silentMs: 125_000, replaying: false, ...n3 },
+  ];
+  const answers = { members: { term: 2, members } as never, waitedMs: 1000, membersAtMs: 1e12 };
+  return judged([asReceived(statusOf("n1", {}, more)), statusOf("n2")], answers);
+}
+
+test.each([
+  ["has answered this leader", { behind: 4, appliedIndex: 6 }, "SINCE, which is 2 m 05 s ago"],
+  ["has never answered this leader", { behind: null }, "SINCE or earlier, which is at least 2 m 05 s ago"],
+])("status says since when a member is down that %s", (_, n3, english) => {
+  const since = formatTimeWithZone(1e12 - 125_000);
+  expect(addedLines(withN3Down(n3))).toContainEqual(expect.stringContaining(english.replace("SINCE", since)));
+  expect(addedLines(withN3Down(n3), "zh")).toContainEqual(expect.stringContaining(`自 ${since} 起`));
+});
+
+test("status names the typed commands that a member holds up while it is down", () => {
+  const heldCommands = ["n2", "n3"].map((node) => ({ node, names: ["refund", "swap"], count: 3 }));
+  const status = withN3Down({ behind: 4 }, { machine: { logs: "outcomes", bytes: 2, heldCommands } });
+  expect(addedLines(status).filter((line) => line.includes("holds up"))).toEqual([
+    'n3 holds up the commands "refund", "swap" and 1 more. Start it with a state machine that has them, or remove it.',
+  ]);
+  expect(addedLines(status, "zh")).toContainEqual(expect.stringMatching(/^n3 使 3 个命令.*"refund"、"swap"/));
+});
+
+test.each([
+  [-480, "2001-09-09 09:46:40.000+08:00"],
+  [210, "2001-09-08 22:16:40.000-03:30"],
+  [0, "2001-09-09 01:46:40.000+00:00"],
+])("a time that status prints has its zone, if that is %i minutes behind UTC", (minutes, text) => {
+  const offset = vi.spyOn(Date.prototype, "getTimezoneOffset").mockReturnValue(minutes);
+  onTestFinished(() => offset.mockRestore());
+  expect(formatTimeWithZone(1e12)).toBe(text);
 });
 
 /** Each letter is the hash of one node's module, and a dash is a node without one. */

@@ -3,13 +3,14 @@
  * These tests run a real driver and play the other members.
  */
 
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { downAfterMs } from "../../../src/lib/raft/core/contact.ts";
 import { lastPosition } from "../../../src/lib/raft/core/log.ts";
 import { storageFailed } from "../../../src/lib/storage/storage-errors.ts";
 import { announcementOf } from "../../../src/lib/store/machine/announcement.ts";
 import { defineMachine } from "../../../src/lib/store/machine/definition.ts";
 import { TypedMachine } from "../../../src/lib/store/machine/typed-machine.ts";
+import { DriverPort } from "../../../src/lib/typed-machine/driver-port.ts";
 import { createClientCodec } from "../../../src/lib/wire/listener-codec.ts";
 import {
   candidate,
@@ -96,6 +97,18 @@ test("the leader refuses a proposal that is not a valid state machine command wi
     [{ code: "INVALID_REQUEST", mayHaveExecuted: false }],
     last,
   ]);
+});
+
+test("the leader knows which members hold up a command, also while they are down", async () => {
+  const afterDrain = vi.spyOn(DriverPort.prototype, "afterDrain");
+  onTestFinished(() => afterDrain.mockRestore());
+  const rig = await startedLeader();
+  const port = afterDrain.mock.contexts[0] as DriverPort;
+  announce(rig, "n3", OLD);
+  silenceOfN3(rig, 2 * downAfterMs(rig.state));
+  expect(NEW.map((name) => port.holdingUp(name))).toEqual([[], ["n3"]]);
+  announce(rig, "n3", NEW);
+  expect(port.holdingUp("take")).toEqual([]);
 });
 
 describe("a command that was newly added to the state machine", () => {

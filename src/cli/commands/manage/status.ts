@@ -3,13 +3,17 @@
  * if the cluster is healthy.
  */
 import { failureMessage } from "../../../i18n/error-message.ts";
-import { formatTime } from "../../../i18n/format.ts";
+import { formatTimeWithZone } from "../../../i18n/format.ts";
 import { textsOf } from "../../../i18n/messages.ts";
 import { statusTranslator } from "../../../i18n/status-messages.ts";
 import { type ErrorCode, isGraftError } from "../../../lib/errors.ts";
 import { openOperatorChannel } from "../../../lib/operations/operator/channel.ts";
 import type { ClusterStatus } from "../../../lib/operations/operator/cluster-status.ts";
-import { cutOffMembers, unreachedFollowers } from "../../../lib/operations/operator/findings.ts";
+import {
+  commandsHeldByDownMembers,
+  cutOffMembers,
+  unreachedFollowers,
+} from "../../../lib/operations/operator/findings.ts";
 import { requestStatusWithJobs } from "../../../lib/operations/operator/status.ts";
 import { abortable, unlessAborted } from "../../../lib/platform/signals.ts";
 import { type ClusterTarget, clientFlags, connectionOptions, targetOf } from "../../args/client-flags.ts";
@@ -23,10 +27,8 @@ import { fitLines } from "../../terminal/fit-lines.ts";
 import { canMoveCursor } from "../../terminal/guarded-output.ts";
 import { failureFields } from "../../terminal/json-lines.ts";
 import { Screen, terminalSize } from "../../terminal/screen.ts";
-import { expectedClustersOf } from "../../terminal/status-clusters.ts";
-import { essenceOfFindings } from "../../terminal/status-findings.ts";
 import { statusLines } from "../../terminal/status-lines.ts";
-import { badNewsOf, isShortOfMemory } from "../../terminal/status-warnings.ts";
+import { badNewsOf } from "../../terminal/status-warnings.ts";
 import { StopSignals } from "../../terminal/stop-signals.ts";
 
 export interface StatusSettings extends ClusterTarget {
@@ -133,7 +135,7 @@ async function watch(run: CommandRun, source: StatusSource, environment: StatusE
       const round = await unlessStopped(nextRound(run, source));
       if (round === null) break;
       run.emitJson(...round.json);
-      const lines = [formatTime(environment.wallMs()), ...round.lines];
+      const lines = [formatTimeWithZone(environment.wallMs()), ...round.lines];
       if (mayDraw()) screen.draw(fitLines(lines, terminalSize(run.stdout), moreText, noteOrWarning(lines, round)));
       else {
         screen.forget();
@@ -169,7 +171,8 @@ const PASSING: readonly ErrorCode[] = ["NATS_UNREACHABLE", "WRONG_CLUSTER"];
 async function nextRound(run: CommandRun, source: StatusSource): Promise<Round> {
   try {
     const status = await source.status();
-    const { state, term, nodes, alarms, lastLeaderChange } = status;
+    const { state, term, nodes, lastLeaderChange, jobs } = status;
+    const { warnings, essence: findings } = badNewsOf(status, run.language);
     const roles = nodes.map(({ id, role, problem, version }) => [id, role, problem, version]);
     const essence = JSON.stringify([
       state,
@@ -177,19 +180,16 @@ async function nextRound(run: CommandRun, source: StatusSource): Promise<Round> 
       roles,
       status.clusterId,
       status.otherClusters,
-      expectedClustersOf(status).map(({ clusterId }) => clusterId),
       cutOffMembers(status),
       unreachedFollowers(status),
-      nodes.map(({ detail }) => isShortOfMemory(detail?.memory)),
+      commandsHeldByDownMembers(status),
       nodes.map(({ detail }) => detail?.waitingFor),
       nodes.map(({ detail }) => detail?.machine?.logs),
-      nodes.map(({ detail }) => detail?.namespaces.refusedSubject),
-      alarms.map(({ type, node, values }) => [type, node, values.namespace]),
       lastLeaderChange?.cause,
-      status.jobs,
-      essenceOfFindings(status),
+      jobs && [jobs.schedules, jobs.shards],
+      status.application?.areClientsUnknown,
+      findings,
     ]);
-    const { warnings } = badNewsOf(status, run.language);
     return { exitCode: exitCodeOf(status), json: ["status", status], lines: linesOf(run, status), warnings, essence };
   } catch (error) {
     if (!isGraftError(error) || !PASSING.includes(error.code)) throw error;

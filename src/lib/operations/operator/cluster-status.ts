@@ -44,6 +44,17 @@ export interface MemberStatus {
   readonly detail: NodeStatus | null;
   /** Present if the node did not answer, although the leader has heard from it meanwhile. */
   readonly isHeardByLeader?: true;
+  /** Present if the node did not answer, and a leader has said since when it has not heard from the node either. */
+  readonly silence?: MemberSilence;
+}
+
+/** How long a member has not answered the leader. */
+export interface MemberSilence {
+  /** The start of the silence, by the wall clock of the process that has asked. */
+  readonly sinceMs: number;
+  readonly forMs: number;
+  /** True if the member has never answered this leader, which counts from its own election. */
+  readonly mayBeLonger: boolean;
 }
 
 export interface ClusterStatus {
@@ -72,6 +83,8 @@ export interface Answers {
   readonly members: MembersReport | null;
   /** How long the nodes had been given to answer when that list was requested. */
   readonly waitedMs?: number;
+  /** The wall-clock time at which that list arrived. */
+  readonly membersAtMs?: number;
   /** False if the server said that nobody subscribes to the operator's requests. */
   readonly hasSubscribers: boolean;
 }
@@ -91,9 +104,7 @@ export function judgeCluster(name: string, answers: Answers, expectedId: string 
   const leader = listed.find(({ role }) => role === "leader")?.id ?? (newest?.role === "leader" ? newest.id : null);
   const ids = new Set([...memberIds(newest), ...idsOf(listed)]);
   const answered = statuses.map((status) => answeredNode(status, newest));
-  const silent = [...ids]
-    .filter((id) => !idsOf(own).includes(id))
-    .map((id) => silentMember(id, members, answers.waitedMs ?? 0));
+  const silent = [...ids].filter((id) => !idsOf(own).includes(id)).map((id) => silentMember(id, members, answers));
   const nodes = [...answered, ...silent].sort(
     (a, b) => a.id.localeCompare(b.id, "en", { numeric: true }) || Number(isNonMember(a)) - Number(isNonMember(b)),
   );
@@ -184,15 +195,20 @@ function answeredNode(detail: NodeStatus, newest: NodeReport | null): MemberStat
 }
 
 /** Describes a member that did not answer `status`. It is down, unless it is the leader that has sent the list. */
-function silentMember(id: NodeId, members: MembersReport | null, waitedMs: number): MemberStatus {
+function silentMember(id: NodeId, members: MembersReport | null, { waitedMs = 0, membersAtMs }: Answers): MemberStatus {
   const member = members?.members.find((each) => each.id === id);
   const unknown = { id, role: null, term: null, appliedIndex: null, lag: null, version: null, detail: null };
   if (members !== null && member?.role === "leader") {
     const { role, appliedIndex = null, behind: lag, replaying } = member;
     return { ...unknown, problem: replaying ? "catchingUp" : null, role, term: members.term, appliedIndex, lag };
   }
-  const isHeard = member !== undefined && member.behind !== null && member.silentMs < waitedMs;
-  return { ...unknown, problem: "down", ...(isHeard && { isHeardByLeader: true }) };
+  const down = { ...unknown, problem: "down" } as const;
+  if (member === undefined) return down;
+  const { behind, appliedIndex, silentMs: forMs } = member;
+  if (behind !== null && forMs < waitedMs) return { ...down, isHeardByLeader: true };
+  if (membersAtMs === undefined) return down;
+  const mayBeLonger = behind === null && appliedIndex === undefined;
+  return { ...down, silence: { sinceMs: membersAtMs - forMs, forMs, mayBeLonger } };
 }
 
 function hasQuorum(nodes: readonly MemberStatus[], newest: NodeReport): boolean {

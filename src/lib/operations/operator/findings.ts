@@ -5,6 +5,7 @@ import { type Member, type NodeId, sameMember } from "../../raft/core/types.ts";
 import type { NodeReport } from "../../raft/driver/report.ts";
 import { answersIn, type ClusterStatus, isNonMember, type MemberStatus } from "./cluster-status.ts";
 import { cannotStore } from "./missing-quorum.ts";
+import type { HeldCommands } from "./node-status.ts";
 import { clustersIn } from "./strangers.ts";
 
 /** A leader that has not answered, and the followers that are in touch with it. */
@@ -41,6 +42,13 @@ const ledMembers = ({ leader, term, nodes }: ClusterStatus): MemberStatus[] =>
 /** Returns the members that work, although this NATS server brings no answer from them. */
 export const unreachedFollowers = ({ nodes }: ClusterStatus): NodeId[] =>
   nodes.filter(({ isHeardByLeader }) => isHeardByLeader).map(({ id }) => id);
+
+/** Returns the typed commands that the leader refuses for the sake of members that are down. */
+export function commandsHeldByDownMembers({ leader, nodes }: ClusterStatus): HeldCommands[] {
+  const held = nodes.find((node) => node.id === leader && !isNonMember(node))?.detail?.machine?.heldCommands ?? [];
+  const down = nodes.filter(({ problem, isHeardByLeader }) => problem === "down" && !isHeardByLeader);
+  return held.filter(({ node }) => down.some(({ id }) => id === node));
+}
 
 /** Whether a quorum of the voters works, including those that only the leader hears. */
 export function hasWorkingQuorum(status: ClusterStatus): boolean {

@@ -134,6 +134,16 @@ export interface MachineStatus {
   readonly logs: "outcomes" | "commands" | "nothing";
   /** About the size of the state as JSON. Null until the first outcome. */
   readonly bytes: number | null;
+  /** Present on a leader that refuses some of its commands because of other members. */
+  readonly heldCommands?: readonly HeldCommands[];
+}
+
+/** The typed commands that the leader refuses until the member `node` has announced them, or is removed. */
+export interface HeldCommands {
+  readonly node: NodeId;
+  /** The first ten names. */
+  readonly names: readonly string[];
+  readonly count: number;
 }
 
 export interface NodeStatus {
@@ -210,7 +220,13 @@ const isStatus = shaped<NodeStatus>({
     refusedSubject: orNull(isText),
   }),
   memory: optional(isMemoryUsage),
-  machine: optional(shaped<MachineStatus>({ logs: isKnownOrLater, bytes: orNull(isNumber) })),
+  machine: optional(
+    shaped<MachineStatus>({
+      logs: isKnownOrLater,
+      bytes: orNull(isNumber),
+      heldCommands: optional(listOf(shaped<HeldCommands>({ node: isName, names: listOf(isText), count: isCount }))),
+    }),
+  ),
   moduleHash: optional(isText),
   alarms: listOf(shaped<Alarm>(ALARM)),
   lastLeaderChange: orNull(isWhy),

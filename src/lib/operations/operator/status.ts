@@ -10,6 +10,7 @@ import type { GraftError } from "../../errors.ts";
 import type { LinkFrame } from "../../nats/link.ts";
 import { members as membersSubject } from "../../nats/subjects.ts";
 import { within } from "../../platform/deadline.ts";
+import { realClock } from "../../platform/real-clock.ts";
 import type { MembersReport } from "../../raft/ports/members.ts";
 import { answerFrom } from "../../wire/members-messages.ts";
 import { type OperatorChannel, type OperatorOptions, openOperatorChannel } from "./channel.ts";
@@ -100,6 +101,7 @@ class StatusRound implements Answers {
   readonly statuses: NodeStatus[] = [];
   members: MembersReport | null = null;
   waitedMs = 0;
+  membersAtMs = 0;
   hasSubscribers = true;
   readonly #startedMs: number;
   readonly #channel: OperatorChannel;
@@ -129,7 +131,9 @@ class StatusRound implements Answers {
     this.waitedMs = channel.clock.nowMs() - this.#startedMs;
     const onReply = ({ bytes }: LinkFrame): void => {
       const answer = answerFrom(bytes);
-      if (answer?.type === "members" && answer.term >= (this.members?.term ?? 0)) this.members = answer;
+      if (answer?.type !== "members" || answer.term < (this.members?.term ?? 0)) return;
+      this.members = answer;
+      this.membersAtMs = Math.round(realClock.wallMs());
     };
     const handlers = { onReply, onError: () => undefined };
     this.#ends.push(channel.sendTo(membersSubject(channel.cluster), channel.newInbox(), EMPTY, handlers));
