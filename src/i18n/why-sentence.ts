@@ -13,6 +13,13 @@ type WhyUpdate = { readonly why: Why; readonly refined: boolean };
 /** The number of terms to remember. It exceeds the number of records that can still be refined. */
 const TERMS_MAX = 32;
 
+/** Whether the old leader has reported that a later term ended its leadership, and nothing shows why that term began. */
+const wasDeposed = ({ cause, evidence: { steppedDown } }: Why): boolean =>
+  cause === "unknown" &&
+  (steppedDown === "heardHigherTerm" || steppedDown === "heardLeader" || steppedDown === "votedForOther");
+
+const isUnexplained = (why: Why): boolean => why.cause === "unknown" && !wasDeposed(why);
+
 /**
  * Filters out refined records that tell a reader nothing new, because they name no cause or repeat the previous
  * sentence.
@@ -26,7 +33,7 @@ export class WhyLineFilter {
   }
 
   shouldPrint({ why, refined }: WhyUpdate): boolean {
-    if (refined && why.cause === "unknown") return false;
+    if (refined && isUnexplained(why)) return false;
     const sentence = whySentence(this.#translate, { ...why, final: true }, false);
     if (this.#sentenceByTerm.get(why.term) === sentence) return false;
     this.#sentenceByTerm.set(why.term, sentence);
@@ -60,7 +67,7 @@ export function whyFollowUp(translate: Translate, { why, refined }: WhyUpdate): 
   const { leader, term } = why;
   const cause = whyCause(translate, why);
   if (refined) return withEvidence(translate, translate("why.updated", { term, cause }), why);
-  const key = why.cause === "firstElection" || why.cause === "unknown" ? why.cause : "because";
+  const key = why.cause === "firstElection" ? why.cause : isUnexplained(why) ? "unknown" : "because";
   return withEvidence(translate, translate(`why.elected.${key}`, { leader, cause }), why);
 }
 
@@ -87,6 +94,12 @@ function causeText(translate: Translate, why: Why, timeKey: "why.for" | "why.for
   const { cause, blamed, previous, forMs } = why;
   const node = blamed.length > 0 ? blamed.join(", ") : (previous ?? "-");
   const time = forMs === null ? "" : translate(timeKey, { time: formatSpan(forMs, translate.language) });
+  if (wasDeposed(why)) {
+    const term = why.evidence.unheardTerm;
+    return term === undefined
+      ? translate("why.deposed", { node })
+      : translate("why.deposedUnheard", { node, leader: why.leader, term });
+  }
   switch (cause) {
     case "firstElection":
     case "brokerDown":

@@ -21,6 +21,11 @@ export const WHY_EN = {
   "why.cause.diskFull": "the disk of {node} was full",
   "why.cause.transferByRequest": "{node} transferred leadership on request",
   "why.cause.priority": "{node} transferred leadership to a node of higher priority",
+  "why.cause.slowWrites":
+    "{node} transferred leadership, because it waited much longer for its writes than other voters",
+  "why.deposed": "{node} saw a higher term and stepped down",
+  "why.deposedUnheard":
+    "{node} saw a higher term before {leader} had heard from it (see the leader change before, of term {term})",
   "why.cause.diverged": "{node} transferred leadership, because its state machine differed from that of other voters",
   "why.cause.shutdown": "{node} was shut down",
   "why.cause.removed": "{node} was removed from the cluster",

@@ -110,7 +110,7 @@ export function judgeCluster(name: string, answers: Answers, expectedId: string 
   );
   const alarms = distinctAlarms(own.flatMap((status) => status.alarms));
   const changes = own.flatMap(({ lastLeaderChange }) => lastLeaderChange ?? []);
-  const [lastLeaderChange = null] = changes.sort((a, b) => b.term - a.term || Number(b.final) - Number(a.final));
+  const [lastLeaderChange = null] = changes.sort((a, b) => b.term - a.term || certaintyOf(b) - certaintyOf(a));
   const stateOf = (): ClusterState => {
     if (nodes.length === 0) return answers.hasSubscribers ? "noAnswer" : "noCluster";
     if (newest === null) return "forming";
@@ -133,6 +133,9 @@ export function judgeCluster(name: string, answers: Answers, expectedId: string 
     lastLeaderChange,
   };
 }
+
+/** A node that has restarted may not know the previous leader, and its record is final for that reason alone. */
+const certaintyOf = ({ previous, final }: Why): number => (previous === null ? 0 : 2) + Number(final);
 
 const publicPartOf = ({ clusterId, nodes, hasQuorum }: OtherCluster): OtherCluster => ({ clusterId, nodes, hasQuorum });
 

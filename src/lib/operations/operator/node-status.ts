@@ -187,8 +187,15 @@ export interface NodeStatus {
   readonly slowHandler?: SlowHandler;
 }
 
-export const encodeStatus = (status: NodeStatus): Uint8Array =>
-  Buffer.from(JSON.stringify({ type: "status", ...status }));
+/**
+ * `graft status` of the previous release fails on a cause that it does not know. So the new one travels in a field of
+ * its own.
+ */
+export function encodeStatus(status: NodeStatus): Uint8Array {
+  const why = status.lastLeaderChange;
+  const fields = why?.cause === "slowWrites" && { lastLeaderChange: { ...why, cause: "unknown" }, newCause: why.cause };
+  return Buffer.from(JSON.stringify({ type: "status", ...status, ...fields }));
+}
 
 const USAGE = {
   keys: isCount,
@@ -237,6 +244,10 @@ const isStatus = shaped<NodeStatus>({
 
 /** Returns null for any other message. */
 export function statusFrom(bytes: Uint8Array): NodeStatus | null {
-  const { type, ...status } = objectIn(bytes) ?? {};
-  return type === "status" && isStatus(status) ? status : null;
+  const { type, newCause, ...status } = objectIn(bytes) ?? {};
+  if (type !== "status" || !isStatus(status)) return null;
+  const why = status.lastLeaderChange;
+  return why !== null && newCause === "slowWrites"
+    ? { ...status, lastLeaderChange: { ...why, cause: newCause } }
+    : status;
 }

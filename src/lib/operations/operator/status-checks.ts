@@ -122,6 +122,7 @@ export const isWhy = shaped<Why>({
     natsEchoMs: orNull(isNumber),
     errorCode: orNull(isText),
     missedBy: isNames,
+    unheardTerm: optional(isCount),
     load: optional(isThreadLoad),
   }),
 });

@@ -32,6 +32,7 @@ import {
   sameMember,
   type Term,
   type Timing,
+  type TransferBy,
 } from "./types.ts";
 
 export interface ServerState
@@ -195,6 +196,7 @@ export interface Read {
 
 export interface Transfer {
   readonly to: NodeId;
+  readonly by: TransferBy;
   readonly startedMs: number;
   /** The transfer ends by this time in any case. It follows from the syncs of the target. */
   readonly latestMs: number;

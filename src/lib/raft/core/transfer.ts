@@ -14,9 +14,9 @@ import { lastPosition } from "./log.ts";
 import { memberOf } from "./quorum.ts";
 import { configurationIn, type Leader, type ServerState, type Transfer } from "./state.ts";
 import { answer, refuse, send, type Turn } from "./turn.ts";
-import type { NodeId } from "./types.ts";
+import type { NodeId, TransferBy } from "./types.ts";
 
-export function transferLeadership(turn: Turn, requestId: number, to: NodeId | null): void {
+export function transferLeadership(turn: Turn, requestId: number, to: NodeId | null, by: TransferBy = "request"): void {
   const { state, nowMs } = turn;
   const { role } = state;
   if (role.name !== "leader") return refuse(turn, requestId, "notLeader");
@@ -30,7 +30,7 @@ export function transferLeadership(turn: Turn, requestId: number, to: NodeId | n
       requestId,
       memberOf(configurationIn(state), successor) === undefined ? "unknownMember" : "notAVoter",
     );
-  role.transfer = newTransfer(state, role, successor, nowMs);
+  role.transfer = newTransfer(state, role, successor, by, nowMs);
   answer(turn, requestId, { type: "started" });
 }
 
@@ -50,10 +50,10 @@ export function expectedWaitMs(state: ServerState, leader: Leader, nowMs: number
   return catchUpMs(state, Math.max(ownMs, majoritySyncMs(state, leader, ownMs, nowMs)));
 }
 
-export function newTransfer(state: ServerState, leader: Leader, to: NodeId, nowMs: number): Transfer {
+export function newTransfer(state: ServerState, leader: Leader, to: NodeId, by: TransferBy, nowMs: number): Transfer {
   const target = leader.progress.get(to);
   const latestMs = nowMs + catchUpMs(state, target === undefined ? 0 : reportedSyncMs(target));
-  return { to, startedMs: nowMs, latestMs, committedAtMs: null, deadlineMs: latestMs, timeoutNowSent: false };
+  return { to, by, startedMs: nowMs, latestMs, committedAtMs: null, deadlineMs: latestMs, timeoutNowSent: false };
 }
 
 /**

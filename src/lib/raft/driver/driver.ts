@@ -34,6 +34,7 @@ import {
   type Member,
   type NodeId,
   sameMember,
+  type TransferBy,
 } from "../core/types.ts";
 import {
   atOnce,
@@ -43,7 +44,6 @@ import {
   type Respond,
 } from "../ports/client-listener.ts";
 import type { DepartureHost } from "../ports/departure-host.ts";
-import type { TransferBy } from "../ports/leader-change.ts";
 import type { MemoryUsage } from "../ports/memory.ts";
 import type { SnapshotSupplier } from "../ports/snapshots.ts";
 import type { Formation } from "../ports/storage.ts";

@@ -8,9 +8,6 @@ import type { Collection } from "./memory.ts";
 
 type Announcement = Extract<Effect, { type: "announce" }>;
 
-/** The reason for a leadership transfer. */
-export type TransferBy = "request" | "priority" | "shutdown" | "diskFull" | "diverged";
-
 /** The facts about a node that the driver knows and the core does not. */
 export interface NodeConditions {
   readonly diskFull: boolean;
@@ -33,8 +30,6 @@ export interface LeaderChangeObserver {
   collected(collection: Collection): void;
   beforeStep(): void;
   afterStep(event: Event, nowMs: number): void;
-  /** Called just before a transfer is submitted. Any other transfer is the core's own, to a node of higher priority. */
-  transferRequested(by: TransferBy): void;
   /**
    * Called in the step that made the announcement. The driver calls the returned function once the change is durable.
    * `errorCode` is the code of the error that stops the node, if any.

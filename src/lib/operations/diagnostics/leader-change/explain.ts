@@ -2,6 +2,7 @@
  * Derives one named cause for a leader change from the nodes' observations.
  *
  * Invariants:
+ * - A reason that a node has recorded with its decision, for a transfer or a shutdown, is taken as it is.
  * - A node is blamed only on the evidence of its own report, its supervisor's report, or a quick restart. A late
  *   restart proves nothing, because the node may have been cut off until then, and the same holds for a leader whose
  *   connection did not end.
@@ -18,10 +19,10 @@
  * leader that was cut off and is restarted before it reconnects loses its report, so that record never becomes final.
  */
 import type { Cause } from "../../../raft/core/effect.ts";
-import type { NodeId, Term } from "../../../raft/core/types.ts";
-import type { TransferBy } from "../../../raft/ports/leader-change.ts";
+import type { NodeId, Term, TransferBy } from "../../../raft/core/types.ts";
 import { MEMORY_WARNING_PERCENT } from "../../../raft/ports/memory.ts";
-import type { Ended, Hint, Leads, Lost, Missed, NodeHealth, Observation, Stall, ThreadLoad } from "./observation.ts";
+import type { Ended, Hint, Leads, Lost, Missed, Observation, Stall, ThreadLoad } from "./observation.ts";
+import { isEnd } from "./observation.ts";
 import { hasLostContact, missedInChange, timeMissed } from "./relevance.ts";
 import { clipped, middleOf, SLACK_MS, stallsAround, type TimeSpan, worstStall } from "./stalls.ts";
 
@@ -46,6 +47,7 @@ export const WHY_CAUSES = [
   "overloaded",
   "lowMemory",
   "diverged",
+  "slowWrites",
 ] as const;
 
 /**
@@ -85,6 +87,8 @@ export interface WhyEvidence {
    * that followed a transfer, or that were on the old leader's side of a partition.
    */
   readonly missedBy: readonly NodeId[];
+  /** The old leader's term, if the new leader has never heard from it. The change of that term may explain more. */
+  readonly unheardTerm?: Term;
   /** What the old leader's thread was busy with. Absent unless the old leader has reported it. */
   readonly load?: ThreadLoad;
 }
@@ -154,8 +158,10 @@ export interface LeaderTerm {
 }
 
 /** `lastKnown` is the latest earlier leader that is known. The new leader's log may show that another came after it. */
-export function explain(leads: Leads, lastKnown: LeaderTerm | null, all: readonly Observation[]): Why {
-  const previous = lastKnown !== null && lastKnown.term >= leads.lastLedTerm ? lastKnown : null;
+export function explain(won: Leads, lastKnown: LeaderTerm | null, all: readonly Observation[]): Why {
+  const previous = lastKnown !== null && lastKnown.term >= won.lastLedTerm ? lastKnown : null;
+  // If the new leader has never followed the old one, its silence and its hint concern an earlier leader.
+  const leads = isUnheard(previous, won) ? { ...won, silenceMs: null, hint: null } : won;
   const lost = previous === null ? null : lostBy(previous, all);
   const ended = previous === null ? null : endOf(previous, leads, lost, all);
   const missed = missedInChange(leads, lost, missedInTerm(previous, all));
@@ -175,6 +181,9 @@ interface Facts {
   readonly missed: readonly Missed[];
   readonly all: readonly Observation[];
 }
+
+const isUnheard = (lead: LeaderTerm | null, { previous }: Leads): lead is LeaderTerm =>
+  lead !== null && previous?.term !== lead.term;
 
 const lostBy = ({ node, term }: LeaderTerm, all: readonly Observation[]): Lost | null =>
   all.findLast((one): one is Lost => one.type === "lost" && one.node === node && one.term === term) ?? null;
@@ -240,8 +249,8 @@ function fromOwnReport(known: Facts, lost: Lost): Verdict {
   if (cause === "diskFailed" || isDiskError(errorCode)) return blame("diskFailed", node);
   if (cause === "removed") return blame("removed", node);
   if (cause === "closed") return blame(errorCode === null ? "shutdown" : "crash", node);
-  const handed = handOver(known, lost);
-  if (handed !== null) return handed;
+  const by = reasonOfHandOver(known, lost);
+  if (by !== null) return blame(by === "request" ? "transferByRequest" : by, node);
   const wasCutOff = cause === "disconnected" || known.leads.hint !== null;
   const owedMs = cause === "diskStalled" ? DISK_SHARE * (health.diskOwesMs ?? 0) : 0;
   const lengthMs = Math.max(wasCutOff ? CUT_OFF_MS : 0, owedMs);
@@ -266,20 +275,11 @@ function loadVerdict({ node, atMs, load, health }: Lost): Verdict | null {
   return clientsMs >= LOAD_SHARE * overMs ? blame("overloaded", node, clientsMs) : null;
 }
 
-const BY: Readonly<Record<TransferBy, WhyCause>> = {
-  request: "transferByRequest",
-  priority: "priority",
-  shutdown: "shutdown",
-  diskFull: "diskFull",
-  diverged: "diverged",
-};
-
-/**
- * Detects a transfer: the old leader sent TimeoutNow to the new leader, and the new leader campaigned for that reason.
- */
-function handOver({ leads }: Facts, { node, transfer }: Lost): Verdict | null {
-  if (transfer === null || leads.campaign !== "timeoutNow" || transfer.to !== leads.node) return null;
-  return blame(BY[transfer.by], node);
+/** A transfer counts if its target has campaigned for it, whoever has won. A shutdown counts in any case. */
+function reasonOfHandOver({ leads, missed }: Facts, { transfer }: Lost): TransferBy | null {
+  if (transfer === null) return null;
+  const told = [...missed, { node: leads.node, cause: leads.campaign }].filter(({ cause }) => cause === "timeoutNow");
+  return transfer.by === "shutdown" || told.some(({ node }) => node === transfer.to) ? transfer.by : null;
 }
 
 const silenceOf = ({ leads, missed }: Facts, { quorumSilenceMs }: Lost): number =>
@@ -314,13 +314,13 @@ function byTheNetwork(known: Facts, lost: Lost): Verdict {
   if (others !== null) return others;
   if (cause === "lostQuorum" && endedByNewcomer(known, lost)) return provisional("unknown", null);
   if (cause === "lostQuorum") return blame("partition", node, quorumSilenceMs);
-  // The leader was deposed. Except in a transfer, no node campaigns against a leader whose heartbeats it receives.
-  if (known.leads.campaign === "electionTimeout" || known.missed.length > 0) return deposed(known, node);
-  return blame("unknown", null);
+  // A higher term shows no partition by itself. Both sides must have measured the silence.
+  const { silenceMs: unheardMs } = known.leads;
+  const isCutOff = unheardMs !== null && (quorumSilenceMs ?? 0) >= STALL_SHARE * unheardMs;
+  return isCutOff && known.leads.campaign === "electionTimeout"
+    ? blame("partition", node, unheardMs)
+    : blame("unknown", null);
 }
-
-const deposed = ({ leads }: Facts, node: NodeId): Verdict =>
-  leads.silenceMs === null ? blame("unknown", null) : blame("partition", node, leads.silenceMs);
 
 /**
  * Decides whether only this node lost NATS, or other nodes did at the same time. Disconnects from before the old
@@ -350,18 +350,18 @@ const beganAtMsOf = ({ previous, all }: Facts): number =>
  * together.
  */
 function othersThatFailed(known: Facts, lost: Lost): Verdict | null {
-  const { node, quorumSilenceMs, atMs } = lost;
+  const { node, quorumSilenceMs, atMs, stopped = [] } = lost;
   if (quorumSilenceMs === null || quorumSilenceMs === 0) return null;
   const { leads, missed, all } = known;
   const time = { fromMs: atMs - quorumSilenceMs, untilMs: atMs };
   const indicatesEnd = (one: Observation): boolean =>
     one.atMs >= time.fromMs - SLACK_MS && (one.type === "started" || isEnd(one)) && one.node !== node;
-  const ended = new Set(all.filter(indicatesEnd).map((one) => one.node));
+  const ended = new Set([...stopped, ...all.filter(indicatesEnd).map((one) => one.node)]);
   const ends = [...ended].sort().flatMap((id) => endWithin(id, time, known, lost) ?? []);
   const ran = [leads, ...missed].filter((one) => one.node !== node).sort((a, b) => (a.node < b.node ? -1 : 1));
   const stops = ran.filter((one) => !wasAbsent(one.node, lost)).flatMap((one) => stallWithin(one, time) ?? []);
-  const isEndInDoubt = ends.flatMap(({ blamed }) => blamed).every((id) => mayHaveJustStarted(id, time, known));
-  const failed = isEndInDoubt ? stops : [...ends, ...stops];
+  const isInDoubt = (id: NodeId): boolean => !stopped.includes(id) && mayHaveJustStarted(id, time, known);
+  const failed = ends.every(({ blamed }) => blamed.every(isInDoubt)) ? stops : [...ends, ...stops];
   const [first] = failed;
   const newLeaderWasRunning = leads.node !== node && !failed.some(({ blamed }) => blamed.includes(leads.node));
   if (first === undefined || (newLeaderWasRunning && ranWithoutContact(leads, time, all))) return null;
@@ -370,10 +370,11 @@ function othersThatFailed(known: Facts, lost: Lost): Verdict | null {
 }
 
 /**
- * Detects that a node ended in the interval, from its supervisor's report, its own report, or a restart. A restart does
- * not count if the previous instance had ended earlier, or had stopped answering the leader earlier.
+ * Detects that a node ended in the interval, from a report of the node, its supervisor or the leader, or from a
+ * restart. A restart does not count if the previous instance had ended, or had stopped answering the leader, earlier.
  */
 function endWithin(id: NodeId, { fromMs, untilMs }: TimeSpan, { leads, all }: Facts, lost: Lost): Verdict | null {
+  if (lost.stopped?.includes(id)) return blame("shutdown", id);
   const ofNode = all.filter(({ node, atMs }) => node === id && atMs <= leads.atMs).sort((a, b) => a.atMs - b.atMs);
   const wasBack = (end: Observation): boolean =>
     end.atMs < fromMs &&
@@ -413,10 +414,6 @@ function mayHaveJustStarted(id: NodeId, time: TimeSpan, { leads, all }: Facts): 
   const start = ofNode.find(({ type, atMs }) => type === "started" && atMs <= middleOf(time));
   return start !== undefined && ofNode.every((one) => one.boot === start.boot && !isEnd(one));
 }
-
-/** Returns whether a supervisor saw the node end, or the node reported its own shutdown. */
-const isEnd = (one: Observation): boolean =>
-  one.type === "ended" || ((one.type === "missed" || one.type === "lost") && one.cause === "closed");
 
 function stallWithin({ node, health }: Leads | Missed, time: TimeSpan): Verdict | null {
   const stops = health.stops.flatMap((stall) => clipped(stall, time));
@@ -465,9 +462,9 @@ function stallsInChange({ leads, missed }: Facts, lost: Lost, cause: WhyCause): 
 }
 
 function evidenceOf(known: Facts, cause: WhyCause): WhyEvidence {
-  const { leads, lost, ended, missed } = known;
+  const { leads, previous, lost, ended, missed } = known;
   const withoutContact = missed.filter((report) => hasLostContact(leads, lost, report));
-  const health: NodeHealth | null = lost?.health ?? null;
+  const health = lost?.health;
   return {
     silenceMs: leads.silenceMs,
     hint: leads.hint,
@@ -482,6 +479,7 @@ function evidenceOf(known: Facts, cause: WhyCause): WhyEvidence {
     natsEchoMs: lost?.natsEchoMs ?? null,
     errorCode: lost?.errorCode ?? ended?.code ?? null,
     missedBy: [...new Set(withoutContact.map(({ node }) => node))].sort(),
+    ...(isUnheard(previous, leads) && { unheardTerm: previous.term }),
     ...(lost?.load && { load: lost.load }),
   };
 }

@@ -8,8 +8,9 @@
  *   heartbeats. So observations that no open record can use are dropped, or each leader change would slow down the
  *   next.
  */
+import type { NodeId } from "../../../raft/core/types.ts";
 import { explain, type LeaderTerm, type Why } from "./explain.ts";
-import type { Observation } from "./observation.ts";
+import { isEnd, type Observation } from "./observation.ts";
 import { SLACK_MS } from "./stalls.ts";
 
 const RECORDS_MAX = 32;
@@ -36,6 +37,13 @@ export class WhyHistory {
   /** The records, latest first. */
   get whys(): readonly Why[] {
     return this.#records.map(({ why }) => why).reverse();
+  }
+
+  /** Returns the nodes that have announced their end at or after `wallMs`, and no error with it. */
+  stoppedSince(wallMs: number): NodeId[] {
+    const ends = this.#observations.filter((one) => isEnd(one) && one.atMs >= wallMs - SLACK_MS);
+    const failed = ends.filter((one) => one.type === "ended" && one.code !== null).map(({ node }) => node);
+    return [...new Set(ends.map(({ node }) => node))].filter((node) => !failed.includes(node));
   }
 
   handle(observation: Observation): void {

@@ -6,8 +6,7 @@
  * monotonic clock.
  */
 import type { Cause, RoleName } from "../../../raft/core/effect.ts";
-import type { NodeId, Term } from "../../../raft/core/types.ts";
-import type { TransferBy } from "../../../raft/ports/leader-change.ts";
+import type { NodeId, Term, TransferBy } from "../../../raft/core/types.ts";
 
 export type { TransferBy };
 
@@ -101,7 +100,9 @@ export type Observation =
       readonly quorumSilenceMs: number | null;
       /** The other voters that were still answering at that round. */
       readonly answering: readonly NodeId[];
-      /** The last leadership transfer that the node began in this term. */
+      /** The other nodes that have announced their shutdown since that round. Absent from the previous release. */
+      readonly stopped?: readonly NodeId[];
+      /** The last transfer of this term in which the node has told its target to campaign. */
       readonly transfer: { readonly to: NodeId; readonly by: TransferBy } | null;
       /** The round-trip time to NATS at that moment, or null if it was not measured. */
       readonly natsEchoMs: number | null;
@@ -120,7 +121,7 @@ export type Observation =
       readonly hint: Hint | null;
       readonly health: NodeHealth;
     })
-  /** The supervisor reports that the node's worker has ended. `code` is the error code, or null. */
+  /** The node reports that it stops, or its supervisor that its worker has ended. `code` is the error code, or null. */
   | (ObservationOrigin & {
       readonly type: "ended";
       readonly how: "crashed" | "closed";
@@ -131,3 +132,9 @@ export type Leads = Extract<Observation, { type: "leads" }>;
 export type Lost = Extract<Observation, { type: "lost" }>;
 export type Ended = Extract<Observation, { type: "ended" }>;
 export type Missed = Extract<Observation, { type: "missed" }>;
+
+/** Whether the observation shows that its node has ended, or was about to. */
+export function isEnd(one: Observation): boolean {
+  if (one.type === "lost" && one.transfer?.by === "shutdown") return true;
+  return one.type === "ended" || ((one.type === "missed" || one.type === "lost") && one.cause === "closed");
+}

@@ -47,9 +47,10 @@ export const isThreadLoad = shaped<ThreadLoad>({
   memoryPercent: isNumber,
 });
 
-/** A node never reports `ended` about itself. */
-const isObservation = tagged<Exclude<Observation, { type: "ended" }>>({
+const isObservation = tagged<Observation>({
   started: origin,
+  // A node that crashes cannot report it.
+  ended: { ...origin, how: oneOf("closed"), code: orNull(isName) },
   leads: {
     ...origin,
     term: isCount,
@@ -68,7 +69,10 @@ const isObservation = tagged<Exclude<Observation, { type: "ended" }>>({
     errorCode: orNull(isName),
     quorumSilenceMs: orNull(isNumber),
     answering: listOf(isName, VOTERS_MAX),
-    transfer: orNull(shaped({ to: isName, by: oneOf("request", "priority", "shutdown", "diskFull", "diverged") })),
+    stopped: optional(listOf(isName, VOTERS_MAX)),
+    transfer: orNull(
+      shaped({ to: isName, by: oneOf("request", "priority", "slowWrites", "shutdown", "diskFull", "diverged") }),
+    ),
     natsEchoMs: orNull(isNumber),
     load: optional(isThreadLoad),
     health,

@@ -12,15 +12,13 @@ import type { ThreadMeter } from "../../../platform/thread-meter.ts";
 import { contactOf, isResponsive } from "../../../raft/core/contact.ts";
 import type { Effect, RoleStatus } from "../../../raft/core/effect.ts";
 import type { Event } from "../../../raft/core/event.ts";
-import { isOutpaced } from "../../../raft/core/extensions/slow-leader.ts";
-import { ownSyncMs } from "../../../raft/core/extensions/sync-time.ts";
 import { quorumContactMs } from "../../../raft/core/leader.ts";
 import { configurationOf, lastIndexWithTermAtMost, lastPosition, termAt } from "../../../raft/core/log.ts";
 import { isVoter } from "../../../raft/core/quorum.ts";
-import { isCampaigning, type Leader, type ServerState } from "../../../raft/core/state.ts";
+import { isCampaigning, type Leader, type ServerState, type Transfer } from "../../../raft/core/state.ts";
 import type { NodeId, Term } from "../../../raft/core/types.ts";
 import type { Clock, Timer, WallClock } from "../../../raft/ports/clock.ts";
-import type { LeaderChangeObserver, NodeConditions, TransferBy } from "../../../raft/ports/leader-change.ts";
+import type { LeaderChangeObserver, NodeConditions } from "../../../raft/ports/leader-change.ts";
 import type { Collection } from "../../../raft/ports/memory.ts";
 import type { EventBus } from "../event-bus.ts";
 import { BusyTime } from "./busy-time.ts";
@@ -87,7 +85,8 @@ export class LeaderChangeRecorder implements LeaderChangeObserver {
   #previous: LeaderTerm | null = null;
   #candidacy: Candidacy | null = null;
   #hint: Hint | null = null;
-  #transferRequest: { readonly by: TransferBy; readonly atMs: number } | null = null;
+  /** The last transfer whose target was told to campaign. The target may do so after the core has given it up. */
+  #handOver: Transfer | null = null;
   #natsLostAtMs: number | null = null;
   /**
    * How far the wall clock was ahead of the monotonic clock at the last event. It grows while the host is suspended.
@@ -131,10 +130,6 @@ export class LeaderChangeRecorder implements LeaderChangeObserver {
     this.#monitor.close();
   }
 
-  transferRequested(by: TransferBy): void {
-    this.#transferRequest = { by, atMs: this.#clock.nowMs() };
-  }
-
   beat(nowMs: number): void {
     this.#monitor.beat(nowMs);
   }
@@ -160,6 +155,7 @@ export class LeaderChangeRecorder implements LeaderChangeObserver {
 
   afterStep(event: Event, nowMs: number): void {
     const { role } = this.#state;
+    if (role.name === "leader" && role.transfer?.timeoutNowSent) this.#handOver = role.transfer;
     if (event.type === "disconnected") this.#natsLostAtMs = nowMs;
     if (event.type === "persisted") this.#synced(nowMs);
     this.#watchWallClock(event, nowMs);
@@ -188,6 +184,7 @@ export class LeaderChangeRecorder implements LeaderChangeObserver {
     if (from.role === "leader" && to.role !== "leader") observations.push(this.#lost(from, cause, nowMs, errorCode));
     if (from.leader !== null && from.leader !== this.#id && to.leader !== from.leader)
       observations.push(this.#missed(from, from.leader, announcement, nowMs));
+    if (to.role === "stopped") observations.push({ type: "ended", ...this.#origin(), how: "closed", code: errorCode });
     this.#trackCandidacy(announcement, nowMs);
     if (to.role === "leader" && from.role !== "leader") observations.push(this.#leads(to, nowMs));
     if (to.leader !== null) {
@@ -259,31 +256,24 @@ export class LeaderChangeRecorder implements LeaderChangeObserver {
   #lost({ term }: RoleStatus, cause: Announcement["cause"], nowMs: number, errorCode: string | null): Lost {
     const led = this.#led;
     const contactMs = led === null ? Number.NaN : quorumContactMs(this.#state, led, nowMs);
-    const transferRequest = this.#transferRequest;
-    const wasRequested =
-      transferRequest !== null && nowMs - transferRequest.atMs < 2 * this.#state.timing.electionTimeoutMaxMs;
-    const transfer = led?.transfer?.to;
-    const lost: Lost = {
+    const quorumSilenceMs = Number.isFinite(contactMs) ? rounded(nowMs - contactMs) : null;
+    // A leader whose disk hangs tells a successor to campaign too, which has nothing to do with an earlier transfer.
+    const handOver = cause === "diskStalled" && this.#handOver !== led?.transfer ? null : this.#handOver;
+    this.#handOver = null;
+    this.#lastLost = {
       type: "lost",
       ...this.#origin(),
       term,
       cause,
       errorCode,
-      quorumSilenceMs: Number.isFinite(contactMs) ? rounded(nowMs - contactMs) : null,
+      quorumSilenceMs,
       answering: led === null ? [] : answeringAt(this.#state, led, contactMs),
-      transfer: transfer === undefined ? null : { to: transfer, by: wasRequested ? transferRequest.by : "priority" },
+      stopped: this.#history.stoppedSince(this.#clock.wallMs() - (quorumSilenceMs ?? 0)),
+      transfer: handOver && { to: handOver.to, by: handOver.by },
       natsEchoMs: null,
       health: this.#health(nowMs),
     };
-    const leftForDisk = led !== null && isOutpaced(led) && lost.transfer?.by === "priority";
-    this.#lastLost = leftForDisk ? this.#blamingDisk(lost, nowMs) : lost;
     return this.#lastLost;
-  }
-
-  /** Reports a hand-over because of a slow disk as a stalled disk, which nodes of every version understand. */
-  #blamingDisk(lost: Lost, nowMs: number): Lost {
-    const health = { ...lost.health, diskOwesMs: ownSyncMs(this.#state, nowMs) };
-    return { ...lost, cause: "diskStalled", transfer: null, health };
   }
 
   #missed({ term }: RoleStatus, leader: NodeId, { to, cause }: Announcement, nowMs: number): Observation {

@@ -1,6 +1,6 @@
 /** The fields that the extensions add to the state of a server and to its roles (`../state.ts`). */
 import type { Lease } from "../effect.ts";
-import type { Index, NodeId, Preferences, Term } from "../types.ts";
+import type { Index, NodeId, Preferences, Term, TransferBy } from "../types.ts";
 
 export interface ServerExtensions {
   /** The NATS server's name for this server's connection. "" means that there is none, so peers cannot be probed. */
@@ -86,8 +86,8 @@ export interface LeaderExtensions {
   oldLeasesEndAtMs?: number;
   /** The earliest time at which leadership may be offered to another server. */
   offerAtMs: number;
-  /** With `defersOffers`: the target of the latest offer, for the driver to act on. */
-  offeredTo?: NodeId;
+  /** With `defersOffers`: the latest offer, for the driver to act on. */
+  offer?: { readonly to: NodeId; readonly by: TransferBy };
   /** Absent until the leader's first sync. */
   syncs?: LeaderSyncs;
 }

@@ -25,9 +25,11 @@ export function offerLeadership(turn: Turn, leader: Leader): void {
     if (successor === null || progress.priority > successor.priority) successor = progress;
   }
   if (successor === null || !majorityHasSpace(state, leader, nowMs)) return;
-  if (isOutpaced(leader)) suspendPriority(state, nowMs, "slowDisk");
-  if (state.defersOffers === true) leader.offeredTo = successor.member.id;
-  else leader.transfer = newTransfer(state, leader, successor.member.id, nowMs);
+  const to = successor.member.id;
+  const by = isOutpaced(leader) ? "slowWrites" : "priority";
+  if (by === "slowWrites") suspendPriority(state, nowMs, "slowDisk");
+  if (state.defersOffers === true) leader.offer = { to, by };
+  else leader.transfer = newTransfer(state, leader, to, by, nowMs);
   leader.offerAtMs = nowMs + OFFER_PAUSE_TIMEOUTS * state.timing.electionTimeoutMaxMs;
 }
 

@@ -19,10 +19,9 @@ import { allMembers } from "../../core/quorum.ts";
 import { configurationIn, knownLeader, type ServerState } from "../../core/state.ts";
 import { expectedWaitMs, transferLeadership } from "../../core/transfer.ts";
 import { beginTurn } from "../../core/turn.ts";
-import { type Member, type NodeId, sameMember } from "../../core/types.ts";
+import { type Member, type NodeId, sameMember, type TransferBy } from "../../core/types.ts";
 import { backoffMs } from "../../ports/backoff.ts";
 import type { DepartureHost } from "../../ports/departure-host.ts";
-import type { TransferBy } from "../../ports/leader-change.ts";
 import type { DriverDeps } from "../driver-deps.ts";
 import { changeRefused, PendingConfChanges, problemOf, problemOfTime } from "./pending-conf-changes.ts";
 import { notTakenOver, PendingTransfers, transferRefused } from "./pending-transfers.ts";
@@ -49,8 +48,6 @@ export interface HandoverHooks {
   isDiskFull(): boolean;
   /** Queues an event for the core. */
   push(event: Event): void;
-  /** Called just before a transfer is queued for the core. */
-  onTransfer(by: TransferBy): void;
 }
 
 export class Handovers implements DepartureHost {
@@ -167,9 +164,9 @@ export class Handovers implements DepartureHost {
     this.#transfers.poll(nowMs);
     const { role } = state;
     if (role.name !== "leader") return;
-    if (role.offeredTo === undefined || role.offerAtMs === this.#lastOfferAtMs) return;
+    if (role.offer === undefined || role.offerAtMs === this.#lastOfferAtMs) return;
     this.#lastOfferAtMs = role.offerAtMs;
-    if (nowMs >= this.#ignoresOffersUntilMs) void this.#offer(role.offeredTo);
+    if (nowMs >= this.#ignoresOffersUntilMs) void this.#offer(role.offer.to, role.offer.by);
   }
 
   leadershipLost(): void {
@@ -242,19 +239,18 @@ export class Handovers implements DepartureHost {
 
   #beginTransfer(to: NodeId | null, by: TransferBy): Promise<void> {
     if (this.#deps.state.role.name === "stopped") return Promise.reject(transferRefused("notLeader", to));
-    this.#hooks.onTransfer(by);
     const { requestId, done } = this.#transfers.open(to);
-    this.#hooks.push({ type: "transferLeadership", requestId, to });
+    this.#hooks.push({ type: "transferLeadership", requestId, to, by });
     return done;
   }
 
-  async #offer(to: NodeId): Promise<void> {
+  async #offer(to: NodeId, by: TransferBy): Promise<void> {
     const { state, clock, log } = this.#deps;
     const interruptsWork = this.#drain?.hasWork === true;
     let pauseMs = 0;
     this.#ignoresOffersUntilMs = Number.POSITIVE_INFINITY;
     try {
-      await this.transfer(to, "priority");
+      await this.transfer(to, by);
       this.#failedOffers = 0;
     } catch (err) {
       log.info({ err, to }, OFFER_NOT_TAKEN);

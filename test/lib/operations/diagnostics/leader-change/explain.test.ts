@@ -20,7 +20,7 @@ import type {
   ThreadLoad,
 } from "../../../../../src/lib/operations/diagnostics/leader-change/observation.ts";
 import { parseObservation } from "../../../../../src/lib/operations/diagnostics/leader-change/parse.ts";
-import type { TransferBy } from "../../../../../src/lib/raft/ports/leader-change.ts";
+import type { TransferBy } from "../../../../../src/lib/raft/core/types.ts";
 import { HEALTHY } from "./healthy.ts";
 
 /** The time at which n2 was elected. */
@@ -451,7 +451,51 @@ const TABLE: readonly Row[] = [
     blamed: [],
   },
   { what: "NATS answered it at once", output: [lost({ cause: "lostQuorum", natsEchoMs: 1 })], cause: "partition" },
-  { what: "it kept running, but its messages did not arrive", output: [lost()], cause: "partition", forMs: 800 },
+  {
+    what: "it kept running, but its messages did not arrive",
+    output: [lost({ quorumSilenceMs: 820 })],
+    cause: "partition",
+    forMs: 800,
+  },
+  {
+    what: "it saw a higher term while a majority answered it",
+    output: [lost({ quorumSilenceMs: 50 })],
+    cause: "unknown",
+    blamed: [],
+  },
+  {
+    what: "it saw a higher term, and the silence that n2 has measured was that of an earlier leader",
+    leads: leads({ previous: { node: "n3", term: 0 }, silenceMs: 1_600 }),
+    output: [lost({ quorumSilenceMs: 900 })],
+    cause: "unknown",
+    blamed: [],
+  },
+  {
+    what: "n2 was shut down, and knows of its own restart only",
+    leads: leads({ silenceMs: null }),
+    output: [{ ...unanswered, stopped: ["n2"] }, started("n2", T - 60)],
+    cause: "shutdown",
+    blamed: ["n2"],
+  },
+  {
+    what: "n2 was shut down and at once restarted, and knows of its own restart only",
+    leads: leads({ silenceMs: null }),
+    output: [{ ...unanswered, stopped: ["n2"] }, started("n2", T - 3_900)],
+    cause: "shutdown",
+    blamed: ["n2"],
+  },
+  {
+    what: "it handed over for its slow writes, while a handler stalled it",
+    leads: requested,
+    output: [lost({ ...to("slowWrites"), health: hurt({ stops: [stop("paused", 450)] }) })],
+    cause: "slowWrites",
+  },
+  {
+    what: "it handed over to n3, which campaigned and lost",
+    output: [lost({ transfer: { to: "n3", by: "request" } }), { ...missed("n3"), cause: "timeoutNow" } as Observation],
+    cause: "transferByRequest",
+  },
+  { what: "it handed over to close, and n2 won only later", output: [lost(to("shutdown"))], cause: "shutdown" },
   {
     what: "the others were paused",
     leads: leads({ silenceMs: null, health: hurt({ stops: [stop("paused", 2_000)] }) }),
@@ -804,7 +848,7 @@ describe("an observation about a leader change that arrives over NATS", () => {
     "is accepted only if a node reports it about itself (case %#)",
     (one) => {
       const sent: unknown = JSON.parse(JSON.stringify(one));
-      expect(parseObservation(one.node, sent)).toEqual(one.type === "ended" ? null : one);
+      expect(parseObservation(one.node, sent)).toEqual(one.type === "ended" && one.how === "crashed" ? null : one);
       expect(parseObservation("n9", sent)).toBeNull();
     },
   );
