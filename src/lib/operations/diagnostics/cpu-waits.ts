@@ -6,7 +6,7 @@
  *
  * The handlers of the typed state machine make the loop late too. Of each sample, those that have run since the
  * previous one get as much as all their calls took. If they get more than half of the time, the one with the largest
- * sum is named. On a busy host every call takes longer, so calls that have only waited for a core get nothing, and the
+ * sum is named. On a busy host every call takes longer, so a call that has only waited for a core gets nothing, and the
  * waits for a core are named beside the handler.
  *
  * Many quick calls can fill the thread in short turns, which make no timer late. So a handler is also named if the
@@ -50,11 +50,13 @@ export interface SyncCause extends Partial<HandlerCause> {
 class HandlerTimes {
   readonly #msByName = { command: new Map<string, number>(), query: new Map<string, number>() };
   totalMs = 0;
+  longestMs = 0;
 
   add({ kind, name }: HandlerName, ms: number): void {
     const sums = this.#msByName[kind];
     sums.set(name, ms + (sums.get(name) ?? 0));
     this.totalMs += ms;
+    this.longestMs = Math.max(this.longestMs, ms);
   }
 
   addShareOf(other: HandlerTimes, share: number): void {
@@ -104,7 +106,10 @@ export class CpuWaits {
 
   note(nowMs: number, lateMs: number, waitedMs: number): void {
     this.#isMeasured = true;
-    const calls = (this.#calls?.totalMs ?? 0) - waitedMs >= WAIT_MS_MIN ? this.#calls : null;
+    // Only the sum of the waits for a core is known. Many of them fall into calls only if calls fill the thread anyway,
+    // but a single one may fall into any call.
+    const { totalMs = 0, longestMs = 0 } = this.#calls ?? {};
+    const calls = totalMs - Math.min(waitedMs, longestMs) >= WAIT_MS_MIN ? this.#calls : null;
     this.#calls = null;
     const ms = Math.max(lateMs, waitedMs);
     if (ms < WAIT_MS_MIN && calls === null) return;

@@ -91,12 +91,12 @@ test("a handler is not blamed for stalls during which it has not run", () => {
 });
 
 /** Notes, every 100 ms for 10 s, `count` queries of 0.5 ms for each name and then a sample. */
-function withQuickQueries(count: Record<string, number>, lateMs: number): CpuWaits {
+function withQuickQueries(count: Record<string, number>, lateMs: number, waitedMs = 0): CpuWaits {
   const waits = new CpuWaits();
   for (let atMs = 100; atMs <= 10_000; atMs += 100) {
     for (const [name, calls] of Object.entries(count))
       for (let call = 0; call < calls; call += 1) waits.noteHandler({ kind: "query", name }, 0.5);
-    waits.note(atMs, lateMs, 0);
+    waits.note(atMs, lateMs, waitedMs);
   }
   return waits;
 }
@@ -109,6 +109,11 @@ test.each([
   expect(withQuickQueries(count, lateMs).shortage(10_000)).toEqual({
     slowHandler: { kind: "query", name: "seatMap", waitedPercent, windowMs: 10_000 },
   });
+});
+
+test("on a busy host, quick queries are named beside the CPU only if they take most of the time", () => {
+  const namesOf = (seatMap: number): string[] => Object.keys(withQuickQueries({ seatMap }, 5, 80).shortage(10_000));
+  expect([namesOf(140), namesOf(40)]).toEqual([["slowHandler", "cpuShortage"], ["cpuShortage"]]);
 });
 
 test("quick queries are not named if they leave the thread time, and are not blamed for a slow sync", () => {
