@@ -187,3 +187,18 @@ describe("leadership by priority", () => {
     expect(beat(state, TIMING.heartbeatMs, [[b, 0]])).toEqual([]);
   });
 });
+
+test.each([
+  ["a voter has a higher priority", 2, null, "priority"],
+  ["the leader's writes are slow", 0, { peakMs: 900, outpacedCount: 5, outpacedMs: 4500 }, "slowWrites"],
+])("a transfer keeps the reason for which it was begun, if %s", (_, priority, syncs, by) => {
+  const state = settled();
+  if (state.role.name !== "leader") throw new Error("not a leader");
+  if (syncs !== null) {
+    state.role.syncs = syncs;
+    Object.assign(state.disk, { lastSyncMs: 900, lastSyncAtMs: state.wakeAtMs });
+  }
+  const responders = [b, c].map((voter) => [voter, priority] as const);
+  for (let round = 0; round < 100 && state.role.transfer === null; round += 1) beat(state, 0, responders);
+  expect(state.role.transfer?.by).toBe(by);
+});
