@@ -2,7 +2,7 @@
 import { formatSpan } from "../../../i18n/format.ts";
 import type { PlainPageKey } from "../../../i18n/page-messages.ts";
 import { touchesGap } from "../gaps.ts";
-import { formatOutage } from "../outage.ts";
+import { formatOutage, wholeOutage } from "../outage.ts";
 import type { Leadership } from "../protocol.ts";
 import { ballotsOf, type ShownBallot } from "./ballots.ts";
 import type { Context, View } from "./context.ts";
@@ -30,13 +30,11 @@ function campaignOf({ why, leader }: Leadership): string | null {
 
 /** Says how long no write could commit. Returns null if neither the dashboard nor the new leader has measured that. */
 function outageOf(leadership: Leadership, { leaderships, gaps }: Model): string | null {
-  const { why, term, fromMs, outageFromMs, firstCommit } = leadership;
+  const { why, fromMs, outageFromMs } = leadership;
   if (why === null || why.previous === null) return null;
   if (why.evidence.silenceMs === null && touchesGap(gaps, [outageFromMs, fromMs])) return null;
-  // If the previous leader has never committed, the outage may have begun before its term.
-  const previous = leaderships.findLast((one) => one.term < term);
-  const isWhole = firstCommit?.isDone === true && previous?.firstCommit?.isDone !== false;
-  return t(isWhole ? "why.outage" : "why.outageAtLeast", { time: formatOutage(leadership, language) });
+  const outage = wholeOutage(leadership, leaderships);
+  return t(outage.isWhole ? "why.outage" : "why.outageAtLeast", { time: formatOutage(outage, language) });
 }
 
 const STOPPING_FAULTS: readonly string[] = ["crash", "stop", "wipe"];
