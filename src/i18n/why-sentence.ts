@@ -13,7 +13,7 @@ type WhyUpdate = { readonly why: Why; readonly refined: boolean };
 /** The number of terms to remember. It exceeds the number of records that can still be refined. */
 const TERMS_MAX = 32;
 
-/** Whether the old leader has reported that a later term ended its leadership, and nothing shows why that term began. */
+/** Whether the old leader has stepped down for a later term, and nothing shows why that term began. */
 const wasDeposed = ({ cause, evidence: { steppedDown } }: Why): boolean =>
   cause === "unknown" &&
   (steppedDown === "heardHigherTerm" || steppedDown === "heardLeader" || steppedDown === "votedForOther");

@@ -3,7 +3,7 @@
 /** An alarm makes the cluster unhealthy, and a warning changes no state. A note stands below the table. */
 type FindingLevel = "alarm" | "warning" | "note";
 
-export interface Finding {
+export interface StatusFinding {
   /** Null if the finding is not about one node. */
   readonly node: string | null;
   /** What the finding is about. It holds no age or amount that changes while the trouble lasts. */
@@ -18,10 +18,10 @@ export interface Finding {
 
 const keyOf = (node: string | null, subject: string): string => `${node ?? ""} ${subject}`;
 
-export class Findings {
-  readonly #byKey = new Map<string, Finding>();
+export class StatusFindings {
+  readonly #byKey = new Map<string, StatusFinding>();
 
-  get all(): Finding[] {
+  get all(): StatusFinding[] {
     return [...this.#byKey.values()];
   }
 
@@ -35,7 +35,7 @@ export class Findings {
   }
 
   /** The first finding of a node and subject keeps its text. It is an alarm if any later one is. */
-  add(...findings: readonly Finding[]): void {
+  add(...findings: readonly StatusFinding[]): void {
     for (const finding of findings) {
       const key = keyOf(finding.node, finding.subject);
       const first = this.#byKey.get(key) ?? finding;

@@ -6,7 +6,7 @@ import { answersIn, type ClusterStatus } from "../../lib/operations/operator/clu
 import type { ExpectedCluster } from "../../lib/operations/operator/node-status.ts";
 import { type AnsweringCluster, clustersIn, type OtherCluster } from "../../lib/operations/operator/strangers.ts";
 import { supersedes } from "../../lib/wire/lineage.ts";
-import type { Finding } from "./finding-list.ts";
+import type { StatusFinding } from "./finding-list.ts";
 
 /**
  * Whether another cluster has a quorum, and the described one was not restored from it. Nothing then shows which one is
@@ -78,7 +78,7 @@ function expectedClustersOf(status: ClusterStatus): ExpectedCluster[] {
   return [...byId.values()].sort((a, b) => a.clusterId.localeCompare(b.clusterId, "en"));
 }
 
-export function expectedClusterFindings(status: ClusterStatus, language: Language): Finding[] {
+export function expectedClusterFindings(status: ClusterStatus, language: Language): StatusFinding[] {
   return expectedClustersOf(status).map(({ clusterId: expected, durationMs }) => {
     const key = supersedes(status.clusterId ?? "", expected) ? "expected.replaced" : "expected.lost";
     const text = statusTranslator(language)(key, { expected, time: formatSpan(durationMs, language) });

@@ -16,7 +16,7 @@ import { type ClusterStatus, isNonMember } from "../../lib/operations/operator/c
 import type { EndedAlarm, NodeStatus } from "../../lib/operations/operator/node-status.ts";
 import { DEFAULT_NAMESPACE } from "../../lib/raft/ports/store.ts";
 import type { EntryAge } from "../../lib/store/entry-age.ts";
-import type { Finding } from "./finding-list.ts";
+import type { StatusFinding } from "./finding-list.ts";
 
 type Translate = ReturnType<typeof findingsTranslator>;
 
@@ -24,11 +24,15 @@ export const answersOfMembers = ({ nodes }: ClusterStatus): NodeStatus[] =>
   nodes.flatMap((node) => (isNonMember(node) ? [] : (node.detail ?? [])));
 
 /** While a handler is named, the waits, lost leases and late runs that it causes are left out. */
-export function applicationFindings(status: ClusterStatus, isHandlerNamed: boolean, language: Language): Finding[] {
+export function applicationFindings(
+  status: ClusterStatus,
+  isHandlerNamed: boolean,
+  language: Language,
+): StatusFinding[] {
   const translate = findingsTranslator(language);
   const { application = {}, jobs } = status;
   const { limits, longWaits, expiredLeases, futureRuns, overruns, pausedSchedules } = application;
-  const warning = (subject: unknown[], text: string): Finding => ({
+  const warning = (subject: unknown[], text: string): StatusFinding => ({
     node: null,
     subject: JSON.stringify(subject),
     level: "warning",
@@ -39,7 +43,7 @@ export function applicationFindings(status: ClusterStatus, isHandlerNamed: boole
     list: FindingList<Item> | undefined,
     subjectOf: (item: Item) => unknown,
     describe: (item: Item, translate: Translate) => string,
-  ): Finding[] => {
+  ): StatusFinding[] => {
     if (list === undefined) return [];
     const listed = list.items.map((item) => ({
       ...warning([kind, item.namespace, subjectOf(item)], describe(item, translate)),
@@ -49,11 +53,11 @@ export function applicationFindings(status: ClusterStatus, isHandlerNamed: boole
     if (count === 0) return listed;
     return [...listed, { ...warning([kind], translate(`more.${kind}`, { count })), moreCount: count }];
   };
-  const ofJobs = (kind: "failed" | "overdue" | "unserved" | "failing"): Finding[] => {
+  const ofJobs = (kind: "failed" | "overdue" | "unserved" | "failing"): StatusFinding[] => {
     const count = jobs?.[kind] ?? 0;
     return count > 0 ? [warning([kind, count], translate(`jobs.${kind}`, { count }))] : [];
   };
-  const unlessHandler = (findings: Finding[]): Finding[] => (isHandlerNamed ? [] : findings);
+  const unlessHandler = (findings: StatusFinding[]): StatusFinding[] => (isHandlerNamed ? [] : findings);
   return [
     ...findingsOf("limits", limits, ({ limit }) => limit, limitText),
     ...unlessHandler(findingsOf("longWaits", longWaits, ({ kind, name }) => [kind, name], waitText)),

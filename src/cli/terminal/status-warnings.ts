@@ -10,7 +10,7 @@ import type { ClusterStatus } from "../../lib/operations/operator/cluster-status
 import type { Alarm, NodeStatus } from "../../lib/operations/operator/node-status.ts";
 import { MEMORY_WARNING_PERCENT, type MemoryUsage } from "../../lib/raft/ports/memory.ts";
 import { DEFAULT_NAMESPACE } from "../../lib/raft/ports/store.ts";
-import { type Finding, Findings } from "./finding-list.ts";
+import { type StatusFinding, StatusFindings } from "./finding-list.ts";
 import { expectedClusterFindings } from "./status-clusters.ts";
 import { answersOfMembers, applicationFindings } from "./status-findings.ts";
 
@@ -32,7 +32,7 @@ export interface BadNews {
 export function badNewsOf(status: ClusterStatus, language: Language): BadNews {
   const translate = statusTranslator(language);
   const { all, essence } = findingsOf(status, language);
-  const linesOf = (level: Finding["level"]): string[] =>
+  const linesOf = (level: StatusFinding["level"]): string[] =>
     all.filter((finding) => finding.level === level).map((finding) => lineOf(finding, language));
   const alarms = linesOf("alarm");
   const count = all.reduce((sum, { level, moreCount = 1 }) => sum + (level === "warning" ? moreCount : 0), 0);
@@ -49,17 +49,17 @@ export function badNewsOf(status: ClusterStatus, language: Language): BadNews {
   };
 }
 
-function lineOf({ level, text, namespace = DEFAULT_NAMESPACE, moreCount }: Finding, language: Language): string {
+function lineOf({ level, text, namespace = DEFAULT_NAMESPACE, moreCount }: StatusFinding, language: Language): string {
   if (level === "alarm") return statusTranslator(language)("alarm", { text });
   if (level === "note" || moreCount !== undefined) return text;
   const translate = findingsTranslator(language);
   return namespace === DEFAULT_NAMESPACE ? translate("warning", { text }) : translate("warningIn", { namespace, text });
 }
 
-function findingsOf(status: ClusterStatus, language: Language): Findings {
-  const findings = new Findings();
+function findingsOf(status: ClusterStatus, language: Language): StatusFindings {
+  const findings = new StatusFindings();
   const answers = answersOfMembers(status);
-  const ofAlarm = (alarm: Alarm, subject = subjectOf(alarm)): Finding => ({
+  const ofAlarm = (alarm: Alarm, subject = subjectOf(alarm)): StatusFinding => ({
     node: alarm.node,
     subject,
     level: "alarm",
@@ -96,7 +96,7 @@ function subjectOf({ type, values }: Alarm): string {
 
 const handlerSubject = (kind: unknown, name: string | number): string => `${kind ?? "command"} ${name}`;
 
-const warning = (node: string | null, subject: string, text: string): Finding => ({
+const warning = (node: string | null, subject: string, text: string): StatusFinding => ({
   node,
   subject,
   level: "warning",
@@ -115,7 +115,7 @@ function alarmTextIn(status: ClusterStatus, alarm: Alarm, language: Language): s
   return translate("memory.alarm", { text, use: memoryUse(node ?? "", memory, language) });
 }
 
-function memoryFindings({ id, memory }: NodeStatus, language: Language): Finding[] {
+function memoryFindings({ id, memory }: NodeStatus, language: Language): StatusFinding[] {
   if (memory === undefined || memory.budgetPercent < MEMORY_WARNING_PERCENT) return [];
   return [
     warning(id, "memory", statusTranslator(language)("memory.warning", { use: memoryUse(id, memory, language) })),
@@ -132,13 +132,16 @@ const memoryUse = (node: string, memory: MemoryUsage, language: Language): strin
     residentLimit: formatSize(memory.residentLimitBytes),
   });
 
-function permissionFindings({ id: node, namespaces: { refusedSubject } }: NodeStatus, language: Language): Finding[] {
+function permissionFindings(
+  { id: node, namespaces: { refusedSubject } }: NodeStatus,
+  language: Language,
+): StatusFinding[] {
   if (refusedSubject === null) return [];
   const text = statusTranslator(language)("namespacesRefused", { node, subject: refusedSubject });
   return [{ node, subject: "permissions", level: "note", text }];
 }
 
-function handlerFindings({ id: node, slowHandler }: NodeStatus, language: Language): Finding[] {
+function handlerFindings({ id: node, slowHandler }: NodeStatus, language: Language): StatusFinding[] {
   if (slowHandler === undefined) return [];
   const { kind, name, waitedPercent: percent, windowMs } = slowHandler;
   const values = { node, handler: handlerText(kind, name, language), percent, time: formatSpan(windowMs) };
@@ -146,10 +149,10 @@ function handlerFindings({ id: node, slowHandler }: NodeStatus, language: Langua
 }
 
 /** Nodes often share a host, so one line names all that are short of CPU and have no slow handler. */
-function cpuFindings(answers: readonly NodeStatus[], language: Language): Finding[] {
+function cpuFindings(answers: readonly NodeStatus[], language: Language): StatusFinding[] {
   const translate = findingsTranslator(language);
   const short = answers.filter(({ cpuShortage }) => cpuShortage !== undefined);
-  const findingOf = (key: "cpu" | "cpu.besideHandler", nodes: readonly NodeStatus[]): Finding[] => {
+  const findingOf = (key: "cpu" | "cpu.besideHandler", nodes: readonly NodeStatus[]): StatusFinding[] => {
     const shortages = nodes.flatMap(({ cpuShortage }) => cpuShortage ?? []);
     if (shortages[0] === undefined) return [];
     const text = translate(key, {
@@ -166,14 +169,14 @@ function cpuFindings(answers: readonly NodeStatus[], language: Language): Findin
 }
 
 /** The cluster refuses typed commands until the state machine has started. */
-function machineFindings(status: ClusterStatus, language: Language): Finding[] {
+function machineFindings(status: ClusterStatus, language: Language): StatusFinding[] {
   const logs = answersOfMembers(status).flatMap(({ machine }) => machine?.logs ?? []);
   const isWaiting = logs.length > 0 && logs.every((logged) => logged === "nothing");
   return isWaiting ? [warning(null, "machine", statusTranslator(language)("machine.waits"))] : [];
 }
 
 /** Names the modules only while they differ. A node without a hash differs from none. */
-function moduleFindings(status: ClusterStatus, language: Language): Finding[] {
+function moduleFindings(status: ClusterStatus, language: Language): StatusFinding[] {
   const translate = findingsTranslator(language);
   const nodesByHash = new Map<string, string[]>();
   for (const { id, moduleHash } of answersOfMembers(status)) {

@@ -44,7 +44,7 @@ export const STATUS_ZH = {
 
   "down.since": "{node} 自 {since} 起没有应答过领导者，至今已有 {time}。",
   "down.sinceElection": "{node} 最晚自 {since} 起就没有应答，至今至少已有 {time}。现任领导者从未收到过它的消息。",
-  "down.holds": "{node} 使 {count} 个命令无法执行：{names}。请用包含相应命令的状态机启动它，或将它移出集群。",
+  "down.holds": "{node} 使以下命令无法执行：{names}。请用包含相应命令的状态机启动它，或将它移出集群。",
   lastQuorum: "{nodes} 目前不可用，再有一个节点故障，写入就会停止。在停止或替换其他节点之前，请先恢复 {nodes}。",
   "cutOff.nats":
     "其他成员能联系上领导者，{node} 却联系不上。如果一直如此，请检查它与 NATS 的连接，以及它所连 NATS 服务器的路由和配置。",

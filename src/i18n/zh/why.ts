@@ -25,8 +25,7 @@ export const WHY_ZH: Readonly<Record<keyof typeof WHY_EN, string>> = {
   "why.cause.priority": "{node} 把领导权移交给优先级更高的节点",
   "why.cause.slowWrites": "{node} 等待写入完成的时间远长于其他投票成员，因此移交了领导权",
   "why.deposed": "{node} 发现了更高的任期，因此卸任",
-  "why.deposedUnheard":
-    "{leader} 还没收到过 {node} 的消息，{node} 就发现了更高的任期（请看上一次领导者变更，即任期 {term}）",
+  "why.deposedUnheard": "{node} 在 {leader} 收到它的消息之前就发现了更高的任期（请看上一次领导者变更，即任期 {term}）",
   "why.cause.diverged": "{node} 的状态机与其他投票成员不一致，因此移交了领导权",
   "why.cause.shutdown": "{node} 正常关闭",
   "why.cause.removed": "{node} 已移出集群",

@@ -228,7 +228,7 @@ test("status names the typed commands that a member holds up while it is down", 
   expect(addedLines(status).filter((line) => line.includes("holds up"))).toEqual([
     'n3 holds up the commands "refund", "swap" and 1 more. Start it with a state machine that has them, or remove it.',
   ]);
-  expect(addedLines(status, "zh")).toContainEqual(expect.stringMatching(/^n3 使 3 个命令.*"refund"、"swap"/));
+  expect(addedLines(status, "zh")).toContainEqual(expect.stringMatching(/^n3 使以下命令.*"refund"、"swap"/));
 });
 
 test.each([

@@ -46,13 +46,31 @@ const CLIENT = {
   ageMs: 125_000,
   mayBeOlder: true,
   claims: 2,
-  load: { requestsPerSecond: 12.5, bytesPerSecond: 3584 },
+  load: { requestsPerSecond: 12.5, bytesPerSecond: 3584, cpuRatio: 0.02 },
 };
 
 test("graft clients shows the TTL, the age and the rates of a client", async () => {
-  const fake = { clients: async () => [CLIENT], evict: async () => {} };
-  expect(await run(CLIENTS_COMMAND, "list", fake)).toContain("web|shop|15.0 s|>= 2 m 05 s|2|12.5/s|3.5KiB/s|l1");
+  // A leader of the previous release refuses the request for the recent clients.
+  const recentClients = () => Promise.reject(new GraftError("INVALID_REQUEST", "unknown"));
+  const fake = { clients: async () => [CLIENT], recentClients, evict: async () => {} };
+  expect(await run(CLIENTS_COMMAND, "list", fake)).toContain("web|shop|15.0 s|>= 2 m 05 s|2|12.5/s|3.5KiB/s|2%|l1");
   expect((await run(CLIENTS_COMMAND, "evict web", fake))[0]).toContain("runs out within 15.0 s.");
+});
+
+test("graft clients shows the busiest first, one without a name by its reply subject, and counts the rest", async () => {
+  const use = { namespace: "shop", leaseId: null, requestsPerSecond: 80, bytesPerSecond: 1024, cpuRatio: 0.41 };
+  const items = [
+    { ...use, client: "_INBOX.a", name: "screens" },
+    { ...use, client: "_INBOX.b", leaseId: "l1", cpuRatio: 0.1 },
+    { ...use, client: "_INBOX.c", cpuRatio: 0 },
+  ];
+  const fake = { clients: async () => [CLIENT], recentClients: async () => ({ items, count: 7 }) };
+  expect((await run(CLIENTS_COMMAND, "list", fake)).slice(1, 5)).toEqual([
+    "screens|shop|-|-|-|80.0/s|1KiB/s|41%|-",
+    "web|shop|15.0 s|>= 2 m 05 s|2|80.0/s|1KiB/s|10%|l1",
+    "_INBOX.c|shop|-|-|-|80.0/s|1KiB/s|0%|-",
+    expect.stringContaining("The load of 4 less busy clients is not listed."),
+  ]);
 });
 
 const SHOP = {

@@ -192,7 +192,7 @@ test("a leader that is deposed before its successor has heard from it is said to
   expect(whySentence(translatorFor("en"), why, false)).toBe(
     "n3 leads term 3: n2 saw a higher term before n3 had heard from it (see the leader change before, of term 2)",
   );
-  expect(whySentence(translatorFor("zh"), why, false)).toMatch(/n2 就发现了更高的任期.*任期 2/);
+  expect(whySentence(translatorFor("zh"), why, false)).toMatch(/n2 在 n3 收到它的消息之前就发现了更高的任期.*任期 2/);
 });
 
 test("a status carries the cause slowWrites, and shows the previous release only causes that it knows", () => {
