@@ -60,7 +60,7 @@ export type { BackupProgress, ProgressOptions } from "./lib/operations/backup/ar
 export type { BackupOptions } from "./lib/operations/backup/backup.ts";
 export type { BackupInfo } from "./lib/operations/backup/backup-info.ts";
 export type { FolderInfo } from "./lib/operations/backup/verify.ts";
-export type { ClientUse } from "./lib/operations/client-load.ts";
+export type { ClientUse, RecentClient, RecentClients } from "./lib/operations/client-load.ts";
 export type { Why, WhyCause, WhyEvidence } from "./lib/operations/diagnostics/leader-change/explain.ts";
 export type { ThreadLoad } from "./lib/operations/diagnostics/leader-change/observation.ts";
 export type { JobTotals } from "./lib/operations/jobs/report.ts";
@@ -82,13 +82,19 @@ export {
 } from "./lib/operations/nats-config/nats-config.ts";
 export type { NatsPermissions } from "./lib/operations/nats-config/permissions.ts";
 export type { OperatorOptions } from "./lib/operations/operator/channel.ts";
-export type { ClusterState, ClusterStatus, MemberStatus } from "./lib/operations/operator/cluster-status.ts";
+export type {
+  ClusterState,
+  ClusterStatus,
+  MemberSilence,
+  MemberStatus,
+} from "./lib/operations/operator/cluster-status.ts";
 export type { MissingQuorum } from "./lib/operations/operator/missing-quorum.ts";
 export type {
   Alarm,
   CpuShortage,
   EndedAlarm,
   ExpectedCluster,
+  HeldCommands,
   MachineStatus,
   NamespacesStatus,
   NodeStatus,

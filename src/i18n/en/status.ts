@@ -49,6 +49,11 @@ export const STATUS_EN = {
   "unreached.followers":
     "The leader hears from {nodes}, but no answer comes through this NATS server. Unless {count|that node has|those nodes have} only just started, check the routes between the NATS servers, and that all have the same configuration and give the nodes the operator's subjects.",
 
+  "down.since": "{node} has not answered the leader since {since}, which is {time} ago.",
+  "down.sinceElection":
+    "{node} has not answered since {since} or earlier, which is at least {time} ago. This leader has never heard from it.",
+  "down.holds":
+    "{node} holds up the {count|command|commands} {names}. Start it with a state machine that has {count|it|them}, or remove it.",
   lastQuorum:
     "One more failure would stop the writes, because {nodes} {count|is|are} out. Bring {count|it|them} back before you stop or replace another node.",
   "cutOff.nats":
@@ -147,9 +152,9 @@ export const STATUS_EN = {
   "alarm.diskSlow.cpu":
     "{node} is short of CPU: a sync has taken {time}, and its event loop was held up for {percent}% of the time. Give it more CPU. If it has CPU to spare, look for a slow state machine.",
   "alarm.diskSlow.handler":
-    "a sync on {node} has taken {time}, while its event loop was held up for {percent}% of the time, mostly by {handler}. Make that handler faster. If the alarm stays, check the node's volume.",
+    "a sync on {node} has taken {time}, while its event loop was held up for {percent}% of the time, mostly by handlers, and above all by {handler}. Make that handler faster. If the alarm stays, check the node's volume.",
   "alarm.leaseTooShort.handler":
-    "the leader's lease keeps lapsing, because a majority takes {time} to answer {node}. Its event loop was held up for {percent}% of the time, mostly by {handler}. Make that handler faster.",
+    "the leader's lease keeps lapsing, because a majority takes {time} to answer {node}. Its event loop was held up for {percent}% of the time, mostly by handlers, and above all by {handler}. Make that handler faster.",
   "handler.command": "the command {name}",
   "handler.query": "the query {name}",
   "alarm.diskHung":

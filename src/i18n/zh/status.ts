@@ -42,6 +42,9 @@ export const STATUS_ZH = {
   "unreached.followers":
     "领导者能收到 {nodes} 的消息，但通过这台 NATS 服务器得不到应答。除非节点刚刚启动，否则请检查 NATS 服务器之间的路由，以及各服务器的配置是否一致、是否向节点开放了运维主题。",
 
+  "down.since": "{node} 自 {since} 起没有应答过领导者，至今已有 {time}。",
+  "down.sinceElection": "{node} 最晚自 {since} 起就没有应答，至今至少已有 {time}。现任领导者从未收到过它的消息。",
+  "down.holds": "{node} 使以下命令无法执行：{names}。请用包含相应命令的状态机启动它，或将它移出集群。",
   lastQuorum: "{nodes} 目前不可用，再有一个节点故障，写入就会停止。在停止或替换其他节点之前，请先恢复 {nodes}。",
   "cutOff.nats":
     "其他成员能联系上领导者，{node} 却联系不上。如果一直如此，请检查它与 NATS 的连接，以及它所连 NATS 服务器的路由和配置。",
@@ -137,9 +140,9 @@ export const STATUS_ZH = {
   "alarm.diskSlow.cpu":
     "{node} 的 CPU 不足：一次同步已耗时 {time}，它的事件循环有 {percent}% 的时间被耽搁。请给它更多 CPU；如果 CPU 尚有富余，请检查状态机是否太慢。",
   "alarm.diskSlow.handler":
-    "{node} 的一次同步已耗时 {time}，同时它的事件循环有 {percent}% 的时间被耽搁，主要是因为{handler}。请让这个处理函数更快；如果告警仍在，再检查该节点的存储卷。",
+    "{node} 的一次同步已耗时 {time}，同时它的事件循环有 {percent}% 的时间被耽搁，主要是因为处理函数，其中耗时最多的是{handler}。请让这个处理函数更快；如果告警仍在，再检查该节点的存储卷。",
   "alarm.leaseTooShort.handler":
-    "多数节点要 {time} 才能应答 {node}，导致领导者的租约反复失效。它的事件循环有 {percent}% 的时间被耽搁，主要是因为{handler}。请让这个处理函数更快。",
+    "多数节点要 {time} 才能应答 {node}，导致领导者的租约反复失效。它的事件循环有 {percent}% 的时间被耽搁，主要是因为处理函数，其中耗时最多的是{handler}。请让这个处理函数更快。",
   "handler.command": "命令 {name}",
   "handler.query": "查询 {name}",
   "alarm.diskHung":

@@ -117,7 +117,10 @@ export function assembleDriver(
     listener: openListener(node, clusterId, rivals),
     sessions: node.machine,
     typed: typedOptionsOf(node),
-    onHandlerTime: (handler, tookMs) => node.inspector.cpuWaits.noteHandler(handler, tookMs),
+    onHandlerTime: (handler, tookMs, sessionId) => {
+      node.inspector.cpuWaits.noteHandler(handler, tookMs);
+      if (sessionId !== undefined) node.inspector.listener?.chargeSession(sessionId, tookMs);
+    },
     coordinator: (host) => {
       coordinator = new StoreCoordinator({
         host,
@@ -176,6 +179,7 @@ export function assembleDriver(
   });
   node.inspector.running = { state, report: () => driver.report(), memory: () => driver.application.memory };
   node.inspector.typedMachine = typed;
+  node.inspector.holdingUp = (command) => driver.application.holdingUp(command);
   environment.onReplica?.({
     state: comparedState(node.store, node.own, node.storage.snapshots),
     index: () => driver.application.stateIndex,

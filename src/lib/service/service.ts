@@ -198,6 +198,12 @@ export class Service implements Application {
     return this.#memory?.usage ?? null;
   }
 
+  /** Returns the other members that hold up a typed command. Only a leader knows any. */
+  holdingUp(command: string): NodeId[] {
+    const { role } = this.#deps.state;
+    return role.name === "leader" ? (this.#typed?.gate.holdingUp(role, command) ?? []) : [];
+  }
+
   /** The index that the replicated state belongs to, or null while a snapshot is being restored. */
   get stateIndex(): number | null {
     return this.#host.restoring === null ? this.#host.appliedIndex : null;

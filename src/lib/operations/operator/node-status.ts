@@ -68,7 +68,7 @@ export interface CpuShortage {
   readonly windowMs: number;
 }
 
-/** The handler of the typed state machine that took most of the time for which the node's event loop was held up. */
+/** The typed handler that took the most time, while the handlers held up the node's event loop or filled its time. */
 export interface SlowHandler extends CpuShortage {
   readonly kind: "command" | "query";
   readonly name: string;
@@ -134,6 +134,16 @@ export interface MachineStatus {
   readonly logs: "outcomes" | "commands" | "nothing";
   /** About the size of the state as JSON. Null until the first outcome. */
   readonly bytes: number | null;
+  /** Present on a leader that refuses some of its commands because of other members. */
+  readonly heldCommands?: readonly HeldCommands[];
+}
+
+/** The typed commands that the leader refuses until the member `node` has announced them, or is removed. */
+export interface HeldCommands {
+  readonly node: NodeId;
+  /** The first ten names. */
+  readonly names: readonly string[];
+  readonly count: number;
 }
 
 export interface NodeStatus {
@@ -173,12 +183,19 @@ export interface NodeStatus {
   readonly endedAlarms?: readonly EndedAlarm[];
   /** Present if the node is short of CPU. That is no alarm. */
   readonly cpuShortage?: CpuShortage;
-  /** Present if one handler holds up the event loop. `cpuShortage` then counts only the waits for a core. */
+  /** Present if typed handlers hold up the event loop. `cpuShortage` then counts only the waits for a core. */
   readonly slowHandler?: SlowHandler;
 }
 
-export const encodeStatus = (status: NodeStatus): Uint8Array =>
-  Buffer.from(JSON.stringify({ type: "status", ...status }));
+/**
+ * `graft status` of the previous release fails on a cause that it does not know. So the new one travels in a field of
+ * its own.
+ */
+export function encodeStatus(status: NodeStatus): Uint8Array {
+  const why = status.lastLeaderChange;
+  const fields = why?.cause === "slowWrites" && { lastLeaderChange: { ...why, cause: "unknown" }, newCause: why.cause };
+  return Buffer.from(JSON.stringify({ type: "status", ...status, ...fields }));
+}
 
 const USAGE = {
   keys: isCount,
@@ -210,7 +227,13 @@ const isStatus = shaped<NodeStatus>({
     refusedSubject: orNull(isText),
   }),
   memory: optional(isMemoryUsage),
-  machine: optional(shaped<MachineStatus>({ logs: isKnownOrLater, bytes: orNull(isNumber) })),
+  machine: optional(
+    shaped<MachineStatus>({
+      logs: isKnownOrLater,
+      bytes: orNull(isNumber),
+      heldCommands: optional(listOf(shaped<HeldCommands>({ node: isName, names: listOf(isText), count: isCount }))),
+    }),
+  ),
   moduleHash: optional(isText),
   alarms: listOf(shaped<Alarm>(ALARM)),
   lastLeaderChange: orNull(isWhy),
@@ -221,6 +244,10 @@ const isStatus = shaped<NodeStatus>({
 
 /** Returns null for any other message. */
 export function statusFrom(bytes: Uint8Array): NodeStatus | null {
-  const { type, ...status } = objectIn(bytes) ?? {};
-  return type === "status" && isStatus(status) ? status : null;
+  const { type, newCause, ...status } = objectIn(bytes) ?? {};
+  if (type !== "status" || !isStatus(status)) return null;
+  const why = status.lastLeaderChange;
+  return why !== null && newCause === "slowWrites"
+    ? { ...status, lastLeaderChange: { ...why, cause: newCause } }
+    : status;
 }

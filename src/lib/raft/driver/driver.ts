@@ -34,10 +34,10 @@ import {
   type Member,
   type NodeId,
   sameMember,
+  type TransferBy,
 } from "../core/types.ts";
 import type { Application } from "../ports/application.ts";
 import type { DepartureHost } from "../ports/departure-host.ts";
-import type { TransferBy } from "../ports/leader-change.ts";
 import type { Formation } from "../ports/storage.ts";
 import type { Announcement, DriverDeps } from "./driver-deps.ts";
 import { duplicateId, notLeader, notRecording, withErrorCode } from "./driver-errors.ts";

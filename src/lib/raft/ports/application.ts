@@ -7,8 +7,8 @@ import type { Answer } from "../core/effect.ts";
 import type { Entry } from "../core/entry.ts";
 import type { Event } from "../core/event.ts";
 import type { Message } from "../core/message.ts";
-import type { Index, NodeId } from "../core/types.ts";
-import type { LeaderChangeObserver, TransferBy } from "./leader-change.ts";
+import type { Index, NodeId, TransferBy } from "../core/types.ts";
+import type { LeaderChangeObserver } from "./leader-change.ts";
 import type { PinnedSnapshot } from "./snapshots.ts";
 
 /** The last applied index, and the bytes applied since the node started. */

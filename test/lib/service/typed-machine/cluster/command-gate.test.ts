@@ -98,6 +98,15 @@ test("the leader refuses a proposal that is not a valid state machine command wi
   ]);
 });
 
+test("the leader knows which members hold up a command, also while they are down", async () => {
+  const rig = await startedLeader();
+  announce(rig, "n3", OLD);
+  silenceOfN3(rig, 2 * downAfterMs(rig.state));
+  expect(NEW.map((name) => rig.driver.application.holdingUp(name))).toEqual([[], ["n3"]]);
+  announce(rig, "n3", NEW);
+  expect(rig.driver.application.holdingUp("take")).toEqual([]);
+});
+
 describe("a command that was newly added to the state machine", () => {
   test("is refused with the names of the members that lack it, until the rollout has reached them all", async () => {
     const rig = await startedLeader();
