@@ -23,7 +23,10 @@ type Translate = ReturnType<typeof findingsTranslator>;
 export const answersOfMembers = ({ nodes }: ClusterStatus): NodeStatus[] =>
   nodes.flatMap((node) => (isNonMember(node) ? [] : (node.detail ?? [])));
 
-/** While a handler is named, the waits, lost leases and late runs that it causes are left out. */
+/**
+ * A slow handler causes waits, lost leases and late runs, which would bury it. But nothing shows whether one of them has
+ * another cause. So while a handler is named, they are not listed, and one note counts them.
+ */
 export function applicationFindings(
   status: ClusterStatus,
   isHandlerNamed: boolean,
@@ -57,8 +60,13 @@ export function applicationFindings(
     const count = jobs?.[kind] ?? 0;
     return count > 0 ? [warning([kind, count], translate(`jobs.${kind}`, { count }))] : [];
   };
-  const unlessHandler = (findings: StatusFinding[]): StatusFinding[] => (isHandlerNamed ? [] : findings);
-  return [
+  let unlisted = 0;
+  const unlessHandler = (findings: StatusFinding[]): StatusFinding[] => {
+    if (!isHandlerNamed) return findings;
+    for (const { moreCount = 1 } of findings) unlisted += moreCount;
+    return [];
+  };
+  const listed = [
     ...findingsOf("limits", limits, ({ limit }) => limit, limitText),
     ...unlessHandler(findingsOf("longWaits", longWaits, ({ kind, name }) => [kind, name], waitText)),
     ...unlessHandler(findingsOf("expiredLeases", expiredLeases, ({ client, names }) => [client, names], expiryText)),
@@ -69,6 +77,11 @@ export function applicationFindings(
     ...findingsOf("futureRuns", futureRuns, ({ name }) => name, futureText),
     ...unlessHandler(findingsOf("overruns", overruns, ({ name }) => name, overrunText)),
     ...(pausedSchedules ? [warning(["paused", pausedSchedules], pausedText(pausedSchedules, translate))] : []),
+  ];
+  if (unlisted === 0) return listed;
+  return [
+    ...listed,
+    { node: null, subject: "unlisted", level: "note", text: translate("unlisted", { count: unlisted }) },
   ];
 }
 

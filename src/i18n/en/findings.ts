@@ -38,6 +38,8 @@ export const FINDINGS_EN = {
     "The last run of {count} more {count|schedule|schedules} lies in the future. graft schedules shows them.",
   overrun:
     "the runs of the schedule {name} outlast its interval: the last one took {time}. It has skipped {count} {count|tick|ticks} in all, including any in pauses and outages. Shorten the work, or lengthen the interval.",
+  unlisted:
+    "{count} {count|finding is|findings are} not listed: long waits, expired leases or late runs, which the slow handler may cause. --json has them.",
   "more.overruns":
     "The runs of {count} more {count|schedule outlast its interval|schedules outlast their intervals}. graft schedules shows the runs.",
 

@@ -44,6 +44,7 @@ export const MANAGE_EN = {
   "clients.example": "take the locks from a holder that is stuck",
   "clients.exit": "Exit codes: 0 success, 1 failure, 2 wrong usage or several such clients, 3 no such client.",
   "clients.none": "no client has a lease or has used the leader lately.",
+  "clients.onlyLeases": "the leader runs an older release, which lists only the clients that have a lease.",
   "clients.unlisted": "The load of {count} less busy {count|client|clients} is not listed.",
   "clients.isEvicted": "evicted",
   "clients.unknown": 'no client with a lease has the name or the lease "{client}".',

@@ -51,7 +51,7 @@ export const STATUS_EN = {
 
   "down.since": "{node} has not answered the leader since {since}, which is {time} ago.",
   "down.sinceElection":
-    "{node} has not answered since {since} or earlier, which is at least {time} ago. This leader has never heard from it.",
+    "{node} has not answered since {since} or earlier, which is at least {time} ago. The leader has not heard from it since its election.",
   "down.holds":
     "{node} holds up the {count|command|commands} {names}. Start it with a state machine that has {count|it|them}, or remove it.",
   lastQuorum:

@@ -36,6 +36,8 @@ export const FINDINGS_ZH = {
   "more.futureRuns": "另有 {count} 个定时任务上次运行的时间在未来，可用 graft schedules 查看。",
   overrun:
     "定时任务 {name} 的运行耗时超过了运行间隔：上一次用了 {time}。它累计已跳过 {count} 个触发点（暂停和停机期间跳过的也计算在内）。请缩短任务耗时，或加大间隔。",
+  unlisted:
+    "另有 {count} 项长时间等待、租约过期或运行延误未列出，它们可能是缓慢的处理函数造成的。--json 中有完整内容。",
   "more.overruns": "另有 {count} 个定时任务的运行耗时超过了运行间隔，可用 graft schedules 查看运行情况。",
 
   cpu: "{nodes} 的 CPU 不足：最近 {time} 内，事件循环有 {percents} 的时间被耽搁。请增加 CPU；如果 CPU 尚有富余，请检查状态机是否太慢。",

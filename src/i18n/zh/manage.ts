@@ -42,6 +42,7 @@ export const MANAGE_ZH = {
   "clients.example": "从卡住的持有者手中收回锁",
   "clients.exit": "退出码：0 成功，1 失败，2 用法错误或匹配到多个客户端，3 没有这个客户端。",
   "clients.none": "没有客户端持有租约，近期也没有客户端访问过领导者。",
+  "clients.onlyLeases": "领导者运行的是旧版本，只能列出持有租约的客户端。",
   "clients.unlisted": "另有 {count} 个负载较低的客户端，其负载未列出。",
   "clients.isEvicted": "已驱逐",
   "clients.unknown": "持有租约的客户端中，没有名称或租约为“{client}”的。",

@@ -43,7 +43,8 @@ export const STATUS_ZH = {
     "领导者能收到 {nodes} 的消息，但通过这台 NATS 服务器得不到应答。除非节点刚刚启动，否则请检查 NATS 服务器之间的路由，以及各服务器的配置是否一致、是否向节点开放了运维主题。",
 
   "down.since": "{node} 自 {since} 起没有应答过领导者，至今已有 {time}。",
-  "down.sinceElection": "{node} 最晚自 {since} 起就没有应答，至今至少已有 {time}。现任领导者从未收到过它的消息。",
+  "down.sinceElection":
+    "{node} 最晚自 {since} 起就没有应答，至今至少已有 {time}。现任领导者当选以来没有收到过它的消息。",
   "down.holds": "{node} 使以下命令无法执行：{names}。请用包含相应命令的状态机启动它，或将它移出集群。",
   lastQuorum: "{nodes} 目前不可用，再有一个节点故障，写入就会停止。在停止或替换其他节点之前，请先恢复 {nodes}。",
   "cutOff.nats":

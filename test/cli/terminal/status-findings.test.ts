@@ -183,13 +183,16 @@ test.each([
   expect(badNewsOf(status, "en")).toMatchObject({
     alarms: [expect.stringMatching(/^ALARM: .*the command "earn"/)],
     warnings: [],
+    notes: [expect.stringMatching(/^5 findings are not listed/)],
     counts: "1 alarm",
   });
   expect(status.alarms).toHaveLength(alarms.length + QUEUED.length);
 });
 
 test("status --watch does not print again when only the victims of a named handler change", () => {
-  const [before, after] = [{}, VICTIMS].map((application) => withLeader({ slowHandler: EARN }, application));
+  const [before, after] = [{ overruns: VICTIMS.overruns }, VICTIMS].map((application) =>
+    withLeader({ slowHandler: EARN }, application),
+  );
   expect(essenceOfFindings(after)).toEqual(essenceOfFindings(before));
 });
 

@@ -59,27 +59,30 @@ export const CLIENTS_COMMAND = defineCommand({
       const { scope, evicted, now } = settings;
       const clients = await operator.clients(scope);
       if (evicted !== undefined) return evict(run, operator, clients, evicted, now);
-      show(run, clients, await operator.recentClients(scope).catch(noneIfUnknown));
+      show(run, clients, await operator.recentClients(scope).catch(nullIfUnknown));
       return 0;
     }),
   processEnvironment: () => thisProcess,
 });
 
 /** A leader of the previous release does not know the request. */
-function noneIfUnknown(error: unknown): RecentClients {
-  if (isGraftError(error) && error.code === "INVALID_REQUEST") return { items: [], count: 0 };
+function nullIfUnknown(error: unknown): null {
+  if (isGraftError(error) && error.code === "INVALID_REQUEST") return null;
   throw error;
 }
 
-function show(run: CommandRun, leases: readonly ClientStatus[], recent: RecentClients): void {
+function show(run: CommandRun, leases: readonly ClientStatus[], recent: RecentClients | null): void {
   const translate = manageTranslator(run.language);
-  const clients = busiestFirst(leases, recent.items);
-  const unlisted = recent.count - recent.items.length;
+  const clients = busiestFirst(leases, recent?.items ?? []);
+  const unlisted = recent === null ? 0 : recent.count - recent.items.length;
   for (const client of clients) run.emitJson("leaseId" in client ? "client" : "clientWithoutLease", client);
-  run.emitJson("clients", { count: leases.length, withoutLease: clients.length - leases.length, unlisted });
+  const others = recent && { withoutLease: clients.length - leases.length, unlisted };
+  run.emitJson("clients", { count: leases.length, ...others });
   if (clients.length > 0) run.print(table(run, clients).join("\n"));
-  else if (!run.json) run.printError(translate("clients.none"));
-  if (unlisted > 0 && !run.json) run.printError(translate("clients.unlisted", { count: unlisted }));
+  if (run.json) return;
+  if (recent === null) run.printError(translate("clients.onlyLeases"));
+  else if (clients.length === 0) run.printError(translate("clients.none"));
+  if (unlisted > 0) run.printError(translate("clients.unlisted", { count: unlisted }));
 }
 
 /** Gives each recent client its lease, if it has one. The leases of the other clients follow. */

@@ -57,6 +57,12 @@ test("graft clients shows the TTL, the age and the rates of a client", async () 
   expect((await run(CLIENTS_COMMAND, "evict web", fake))[0]).toContain("runs out within 15.0 s.");
 });
 
+test("graft clients does not say that nobody uses a leader that cannot tell", async () => {
+  const recentClients = () => Promise.reject(new GraftError("INVALID_REQUEST", "unknown"));
+  const lines = await run(CLIENTS_COMMAND, "list", { clients: async () => [], recentClients });
+  expect(lines[0]).toContain("lists only the clients that have a lease");
+});
+
 test("graft clients shows the busiest first, one without a name by its reply subject, and counts the rest", async () => {
   const use = { namespace: "shop", leaseId: null, requestsPerSecond: 80, bytesPerSecond: 1024, cpuRatio: 0.41 };
   const items = [
