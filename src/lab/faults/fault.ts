@@ -42,12 +42,12 @@ export type Fault<Node> =
   | { readonly type: "partition"; readonly sides: readonly (readonly Node[])[]; readonly holds?: true }
   /** Separates each of the nodes from all others. */
   | { readonly type: "isolate"; readonly nodes: readonly Node[] }
-  /** Removes all cuts, partitions, link conditions and blocks. */
+  /** Removes all cuts, partitions, link conditions, blocks and holds. */
   | { readonly type: "heal" }
   | { readonly type: "link"; readonly links: readonly FaultLink<Node>[]; readonly weather: LinkCondition }
   /** Drops matching messages until `heal`. */
   | { readonly type: "block"; readonly filter: Filter<Node> }
-  /** Keeps matching messages back, and delivers them when it ends. The fault "heal" does not end it. */
+  /** Keeps matching messages back, and delivers them when it ends. */
   | { readonly type: "hold"; readonly filter: Filter<Node> }
   /** Ends all faults of the type "hold". */
   | { readonly type: "release" }

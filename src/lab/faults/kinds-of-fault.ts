@@ -10,10 +10,8 @@ import type { Fault, ScenarioFault } from "./fault.ts";
 type Group =
   /** Keeps a node down until it is restarted. */
   | "down"
-  /** Acts on the messages between nodes. The statement `heal` ends it. */
+  /** Acts on the messages between nodes, and counts its hits. The statement `heal` ends it. */
   | "network"
-  /** Keeps messages between nodes back. The statement `release` ends it. */
-  | "hold"
   /** Keeps the broker from forwarding messages while it lasts. */
   | "broker"
   /** Any other lasting condition of a node or a client. */
@@ -35,7 +33,7 @@ const GROUPS = {
   isolate: "network",
   link: "network",
   block: "network",
-  hold: "hold",
+  hold: "network",
   brokerStop: "broker",
   brokerPause: "broker",
   pause: "condition",
@@ -78,9 +76,6 @@ export type OneTimeFault =
 export const takesDown = (fault: ScenarioFault<NodeId>): fault is FaultIn<"down"> => GROUPS[fault.type] === "down";
 export const isOfNetwork = (fault: ScenarioFault<NodeId>): fault is FaultIn<"network"> =>
   GROUPS[fault.type] === "network";
-/** Returns whether the fault acts on single messages, and so counts its hits. */
-export const actsOnMessages = (fault: ScenarioFault<NodeId>): fault is FaultIn<"network" | "hold"> =>
-  isOfNetwork(fault) || fault.type === "hold";
 /** Matches only the lasting broker faults, not a broker restart. */
 export const isOfBroker = ({ type }: ScenarioFault<NodeId>): boolean => GROUPS[type] === "broker";
 /** Returns whether the fault acts on the application's clients, or on the routes between sites. */

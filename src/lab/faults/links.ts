@@ -1,7 +1,7 @@
 /** Translates a network fault into rules for links. A link has one direction, and an end of null matches any node. */
 import type { NodeId } from "../../lib/raft/core/types.ts";
 import type { FaultLink, ScenarioFault } from "./fault.ts";
-import { actsOnMessages } from "./kinds-of-fault.ts";
+import { isOfNetwork } from "./kinds-of-fault.ts";
 import { MESSAGE_KINDS } from "./message-kinds.ts";
 import type { LinkFault } from "./node-faults.ts";
 
@@ -13,7 +13,7 @@ const between = (sides: readonly (readonly NodeId[])[]): FaultLink<NodeId>[] =>
   );
 
 export function linkFaults(fault: ScenarioFault<NodeId>): readonly LinkFault[] {
-  if (!actsOnMessages(fault)) return [];
+  if (!isOfNetwork(fault)) return [];
   switch (fault.type) {
     case "cut":
       return fault.links.map(cut);

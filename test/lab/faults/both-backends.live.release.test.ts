@@ -47,7 +47,7 @@ const ROWS: readonly Row[] = [
   { fault: "partition f", effect: blocksUntil("heal") },
   { fault: "isolate f", effect: blocksUntil("heal") },
   { fault: "block AppendEntries to f", effect: blocksUntil("heal") },
-  { fault: "hold AppendEntries to f", effect: `heal; ${blocksUntil("release")}` },
+  { fault: "hold AppendEntries to f", effect: blocksUntil("heal") },
   { before: `hold AppendEntries to f; ${BLOCKED}`, fault: "release", effect: RELEASED },
   { fault: "link all > f drop 100%", effect: blocksUntil("heal") },
   { fault: "link all > f delay 1m", effect: blocksUntil("heal") },

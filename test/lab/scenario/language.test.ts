@@ -72,6 +72,8 @@ describe("a statement", () => {
     ["partition n1 n2", { type: "partition", sides: [["n1", "n2"]] }],
     ["isolate leader", { type: "isolate", nodes: ["leader"] }],
     ["heal", { type: "heal" }],
+    ["hold PreVote from all to n2", { type: "hold", filter: { kind: "PreVote", from: null, to: "n2" } }],
+    ["block any from n1 to all", { type: "block", filter: { kind: null, from: "n1", to: null } }],
     ["hold RequestVote from n1 to n2", { type: "hold", filter: { kind: "RequestVote", from: "n1", to: "n2" } }],
     ["deliver held any to n2", { type: "deliver", filter: { kind: null, from: null, to: "n2" } }],
     ["duplicate held PreVote", { type: "duplicate", filter: { kind: "PreVote", from: null, to: null } }],

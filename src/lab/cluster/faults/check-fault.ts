@@ -8,7 +8,7 @@ import { checkOptionNames } from "../../../lib/platform/unknown-options.ts";
 import { DRIFT_MAX, type NodeId } from "../../../lib/raft/core/types.ts";
 import type { InjectOptions } from "../../faults/active-fault.ts";
 import type { Fault, LinkCondition, ScenarioFault } from "../../faults/fault.ts";
-import { actsOnMessages, isLiveFault, isOfBroker, nodesOf } from "../../faults/kinds-of-fault.ts";
+import { isLiveFault, isOfBroker, isOfNetwork, nodesOf } from "../../faults/kinds-of-fault.ts";
 import { MESSAGE_KINDS } from "../../faults/message-kinds.ts";
 import { isNodeId } from "../../faults/sites.ts";
 import { checkFaultShape } from "./fault-shape.ts";
@@ -43,7 +43,7 @@ export function checkFault(fault: Fault<NodeId>, known: readonly NodeId[], force
   checkFaultShape(fault);
   if (fault.type === "partition") return;
   // A scenario may cut off a node that has not been added yet.
-  const mayCome = (node: NodeId): boolean => force && actsOnMessages(fault) && isNodeId(node);
+  const mayCome = (node: NodeId): boolean => force && isOfNetwork(fault) && isNodeId(node);
   for (const node of nodesOf(fault)) if (!mayCome(node) && !known.includes(node)) throw unknownNode(node, known);
   switch (fault.type) {
     case "link":

@@ -11,7 +11,7 @@ import type { Timer } from "../../../lib/raft/ports/clock.ts";
 import type { ActiveFault } from "../../faults/active-fault.ts";
 import type { Fault } from "../../faults/fault.ts";
 import { countIn, type HitCounter, newHitCounter } from "../../faults/hits.ts";
-import { actsOnMessages } from "../../faults/kinds-of-fault.ts";
+import { isOfNetwork } from "../../faults/kinds-of-fault.ts";
 import { hides } from "../../faults/node-plan.ts";
 
 export interface FaultListener {
@@ -112,7 +112,7 @@ export class FaultList {
 
   /** `hits` is a getter, so that an entry which a test has kept stays up to date. `console.log` shows its value. */
   #withHits(entry: Omit<ActiveFault, "hits">): ActiveFault {
-    if (!actsOnMessages(entry.fault)) return { ...entry, hits: null };
+    if (!isOfNetwork(entry.fault)) return { ...entry, hits: null };
     const countHits = (): number => this.#countOf(active, "hits");
     const active: ActiveFault = {
       ...entry,

@@ -7,8 +7,12 @@ import type { FaultMark } from "../protocol.ts";
 
 type Statement = ScenarioFault<string>;
 
-/** A block of one kind of message leaves the link intact, and the page shows those messages getting lost instead. */
+/**
+ * A hold, or a block of one kind of message, leaves the link intact. The page shows those messages waiting or getting
+ * lost instead.
+ */
 function isMarked(fault: Statement): boolean {
+  if (fault.type === "hold") return false;
   if (fault.type === "block") return fault.filter.kind === null;
   if (fault.type === "disk") return fault.how.type !== "well";
   return isOfNetwork(fault) || isFreeze(fault);

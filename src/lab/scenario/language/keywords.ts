@@ -195,11 +195,11 @@ function needKind(cursor: TokenCursor): string | null {
   return cursor.fail();
 }
 
-/** Parses `RequestVote from n1 to n2`. An omitted `from` or `to` matches any node. */
+/** Parses `RequestVote from n1 to n2`. An end that is omitted or `all` matches any node. */
 export function needFilter(cursor: TokenCursor, names: Names): Filter<NodeName> {
   const kind = needKind(cursor);
-  const from = cursor.take("from") ? needNode(cursor, names) : null;
-  const to = cursor.take("to") ? needNode(cursor, names) : null;
+  const from = cursor.take("from") ? needEnd(cursor, names) : null;
+  const to = cursor.take("to") ? needEnd(cursor, names) : null;
   return { kind, from, to };
 }
 

@@ -84,10 +84,11 @@ export class MessageInterceptor {
     this.#shortenDelays();
   }
 
-  /** Removes all blocks and delays. The messages that `hold` has caught stay held. */
+  /** Removes all blocks, delays and holds, and delivers the messages that are held. */
   heal(): void {
     this.#blocks = [];
     this.#delays = [];
+    this.release();
     this.#shortenDelays();
   }
 

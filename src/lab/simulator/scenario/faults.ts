@@ -79,8 +79,8 @@ export class ScenarioFaults {
       }
       case "heal":
         this.#environment.conditions.clear();
-        this.#environment.interceptor.heal();
-        return broker.sites.heal();
+        broker.sites.heal();
+        return this.#environment.interceptor.heal();
       case "release":
       case "deliver":
       case "drop":

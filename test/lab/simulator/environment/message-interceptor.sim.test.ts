@@ -105,6 +105,19 @@ describe("messages", () => {
     expect(received).toEqual(["n2 7"]);
   });
 
+  test("that are held arrive at heal, and later ones are not held", async () => {
+    const { interceptor, received, send, pass } = post();
+    await pass();
+    interceptor.hold(ANY);
+    send("n1", "n2", 1);
+    await pass();
+    expect(received).toEqual([]);
+    interceptor.heal();
+    send("n1", "n2", 2);
+    await pass();
+    expect(received).toEqual(["n2 1", "n2 2"]);
+  });
+
   test("that are blocked are lost until heal", async () => {
     const { interceptor, received, send, pass } = post();
     await pass();
