@@ -4,6 +4,9 @@
  *
  * `{count|key|keys}` gives the first form if the value of `count` is 1, and otherwise the second.
  * Chinese needs no such forms.
+ *
+ * A Chinese template has a space between its words and a placeholder, which suits a value such as "n1". That space is
+ * left out where the value is Chinese too.
  */
 import type { Language } from "./language.ts";
 
@@ -34,12 +37,25 @@ const PLURAL = /\{([A-Za-z]+)\|([^|{}]*)\|([^|{}]*)\}/g;
 export const placeholdersOf = (template: string): string[] =>
   [...template.matchAll(PLACEHOLDER)].map(([, name]) => name ?? "");
 
+const CHINESE = "[\\p{Script=Han}（）“”]";
+const SPACED_PLACEHOLDER = new RegExp(`((?<=${CHINESE}) )?${PLACEHOLDER.source}( (?=${CHINESE}))?`, "gu");
+const BEGINS_IN_CHINESE = new RegExp(`^${CHINESE}`, "u");
+const ENDS_IN_CHINESE = new RegExp(`${CHINESE}$`, "u");
+
+function spaced(before: string, value: string, after: string): string {
+  const left = BEGINS_IN_CHINESE.test(value) ? "" : before;
+  const right = ENDS_IN_CHINESE.test(value) ? "" : after;
+  return `${left}${value}${right}`;
+}
+
 /** Fills the placeholders. Returns null if one has no value, so that the caller can use another message. */
 export function fill(template: string, values: Values): string | null {
   if (placeholdersOf(template).some((name) => !Object.hasOwn(values, name))) return null;
   return template
     .replace(PLURAL, (_, name: string, one: string, other: string) => (String(values[name]) === "1" ? one : other))
-    .replace(PLACEHOLDER, (_, name: string) => String(values[name]));
+    .replace(SPACED_PLACEHOLDER, (_, before = "", name: string, after = "") =>
+      spaced(before, String(values[name]), after),
+    );
 }
 
 /**

@@ -43,15 +43,10 @@ export function whySentence(translate: Translate, why: Why, refined: boolean): s
   return translate(refined ? "why.refined" : "why.leads", { leader, term, cause });
 }
 
-/**
- * Returns the line of `graft node`. Programs read a node's output, so its wording is fixed. It differs from
- * `whySentence` in the words between the Chinese clauses, and in never saying "at least".
- */
+/** Returns the line of `graft node`. Programs read a node's output, so its wording stays without "at least". */
 export function whyNodeSentence(translate: Translate, why: Why, refined: boolean): string {
   const { leader, term } = why;
-  const cause = [causeText(translate, why, "why.for"), ...evidenceOf(translate, why)].reduce((first, second) =>
-    translate("why.join", { first, second }),
-  );
+  const cause = withEvidence(translate, causeText(translate, why, "why.for"), why);
   return translate(refined ? "why.refined" : "why.leads", { leader, term, cause });
 }
 
@@ -64,11 +59,8 @@ export function whyFollowUp(translate: Translate, { why, refined }: WhyUpdate): 
   return withEvidence(translate, translate(`why.elected.${key}`, { leader, cause }), why);
 }
 
-function withEvidence(translate: Translate, cause: string, why: Why): string {
-  const evidence = evidenceOf(translate, why);
-  if (evidence.length === 0) return cause;
-  return translate("why.join", { first: cause, second: joinClauses(translate.language, evidence) });
-}
+const withEvidence = (translate: Translate, cause: string, why: Why): string =>
+  joinClauses(translate.language, [cause, ...evidenceOf(translate, why)]);
 
 /** Returns only the cause, without the evidence. */
 export const whyCause = (translate: Translate, why: Why): string =>

@@ -83,3 +83,13 @@ test("the units of a message are found in both languages", () => {
   expect(unitsIn("{a} ms, {b}%, {c} {c|byte|bytes} and {d} steps")).toEqual({ a: "ms", b: "percent", c: "bytes" });
   expect(unitsIn("{a} 毫秒，{b} 秒")).toEqual({ a: "ms", b: "s" });
 });
+
+test.each([
+  ["{from} 发往 {to}", { from: "任何节点", to: "n2" }, "任何节点发往 n2"],
+  ["{from} 发往 {to}", { from: "n1", to: "任何节点" }, "n1 发往任何节点"],
+  ["此处应为 {what} 或 {other}", { what: "一个节点（n1）", other: '"all"' }, '此处应为一个节点（n1）或 "all"'],
+  ["{key} {value} 已写入", { key: "键", value: "两 个" }, "键 两 个已写入"],
+  ["no key begins with {key} here", { key: "键" }, "no key begins with 键 here"],
+])("the template %j has no space between its own Chinese and that of a value", (template, values, text) => {
+  expect(fill(template, values)).toBe(text);
+});

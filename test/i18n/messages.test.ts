@@ -239,7 +239,7 @@ describe("the translated message of an error", () => {
     };
     const error = { code: "DATA_FOLDER_OF_ANOTHER", message: "", values } as const;
     expect(operatingErrorMessage("en", error)).toContain("/d belongs to n2 of cluster b, not to n1 of cluster a;");
-    expect(operatingErrorMessage("zh", error)).toContain("/d 属于 集群 b 的 n2，而不是 集群 a 的 n1；");
+    expect(operatingErrorMessage("zh", error)).toContain("/d 属于集群 b 的 n2，而不是集群 a 的 n1；");
   });
 
   test("about a failed worker thread gives the cause of the failure", () =>

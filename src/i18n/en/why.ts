@@ -32,7 +32,6 @@ export const WHY_EN = {
   "why.hint.connectionEnded": "NATS reported that the connection had ended",
   "why.hint.noResponders": "NATS reported no responders",
   "why.notFinal": "this explanation may still change",
-  "why.join": "{first}; {second}",
   "line.nodeHung": "{node} is hung: it has not answered for {time}",
   "line.nodeAnswers": "{node} answers again, after {time}",
   "line.nodeGivenUp": "{node} stays down: {error}",

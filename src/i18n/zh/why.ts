@@ -3,8 +3,8 @@
 import type { WHY_EN } from "../en/why.ts";
 
 export const WHY_ZH: Readonly<Record<keyof typeof WHY_EN, string>> = {
-  "why.leads": "{leader} 领导任期 {term}：{cause}",
-  "why.refined": "{leader} 领导任期 {term} 的原因已进一步查明：{cause}",
+  "why.leads": "{leader} 成为任期 {term} 的领导者：{cause}",
+  "why.refined": "{leader} 在任期 {term} 当选的原因已进一步查明：{cause}",
   "why.elected.because": "{leader} 当选的起因：{cause}",
   "why.elected.firstElection": "{leader} 当选的起因：集群此前还没有领导者",
   "why.elected.unknown": "{leader} 当选的起因不明",
@@ -34,7 +34,6 @@ export const WHY_ZH: Readonly<Record<keyof typeof WHY_EN, string>> = {
   "why.hint.connectionEnded": "NATS 通知该连接已结束",
   "why.hint.noResponders": "NATS 报告该主题没有订阅者",
   "why.notFinal": "该结论之后可能更新",
-  "why.join": "{first}；另外，{second}",
   "line.nodeHung": "{node} 没有反应，已有 {time} 未应答",
   "line.nodeAnswers": "{node} 恢复应答，此前无应答 {time}",
   "line.nodeGivenUp": "{node} 未能恢复运行：{error}",

@@ -86,16 +86,16 @@ test.each([
   },
 );
 
-test('the Chinese explanation of a leader change says "in addition" only once before its list of evidence', () => {
+test("the Chinese explanation of a leader change lets the evidence follow the cause directly", () => {
   expect(whySentence(chinese, CRASH, false)).toBe(
-    "n2 领导任期 2：n1 崩溃；另外，n2 已有 80 ms 没有收到原领导者的消息；NATS 通知该连接已结束",
+    "n2 成为任期 2 的领导者：n1 崩溃；n2 已有 80 ms 没有收到原领导者的消息；NATS 通知该连接已结束",
   );
 });
 
-test("`graft node` explains a leader change in the same words as the published release, in English and Chinese", () => {
+test("`graft node` explains a leader change in fixed words, in English and Chinese", () => {
   expect([english, chinese].map((translate) => whyNodeSentence(translate, CRASH, false))).toEqual([
     "n2 leads term 2: n1 died; n2 had received nothing from the previous leader for 80 ms; NATS reported that the connection had ended",
-    "n2 领导任期 2：n1 崩溃；另外，n2 已有 80 ms 没有收到原领导者的消息；另外，NATS 通知该连接已结束",
+    "n2 成为任期 2 的领导者：n1 崩溃；n2 已有 80 ms 没有收到原领导者的消息；NATS 通知该连接已结束",
   ]);
 });
 
