@@ -9,7 +9,7 @@ import { supersedes } from "../lib/wire/lineage.ts";
 import type { Language } from "./language.ts";
 import { CATALOGS, fill, type MessageKey, translatorFor } from "./messages.ts";
 import { quorumClause } from "./quorum-clause.ts";
-import { clipText, printable } from "./text-width.ts";
+import { printable, shortenText } from "./text-width.ts";
 
 export interface OperatingError {
   readonly code: ErrorCode;
@@ -68,7 +68,7 @@ const VALUE_COLUMNS_MAX = 200;
 function optionAsFlag(code: ErrorCode, { option, value }: ErrorValues): ErrorValues {
   if (code !== "INVALID_OPTION" || option === undefined || value === undefined) return {};
   const typed = Object.hasOwn(FLAG_OF_OPTION, option) ? FLAG_OF_OPTION[option] : undefined;
-  return { option: typed ?? option, value: clipText(String(value), VALUE_COLUMNS_MAX) };
+  return { option: typed ?? option, value: shortenText(String(value), VALUE_COLUMNS_MAX) };
 }
 
 /** For a data folder that belongs to another node, describes the expected and the actual owner. */

@@ -34,6 +34,12 @@ export function clipText(text: string, columnsMax: number): string {
   return text;
 }
 
+/** Like `clipText`, but an ellipsis follows a text that was cut. */
+export function shortenText(text: string, columnsMax: number): string {
+  const start = clipText(text, columnsMax);
+  return start === text ? text : `${start}…`;
+}
+
 export const padEndTo = (text: string, columns: number): string =>
   text + " ".repeat(Math.max(0, columns - textWidth(text)));
 

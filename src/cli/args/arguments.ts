@@ -9,16 +9,17 @@
 import { parseArgs } from "node:util";
 import { environmentLanguage, type Language } from "../../i18n/language.ts";
 import { parseLanguageTag } from "../../i18n/language-tag.ts";
+import { translatorFor } from "../../i18n/messages.ts";
 import { suggest } from "../../i18n/suggest.ts";
 import { withoutCredentials } from "../../lib/given-value.ts";
 import { DEFAULT_TIMING, type Timing, timingProblem } from "../../lib/raft/core/types.ts";
 import { isShortVersionOption, normalizeArguments } from "./command-line.ts";
 import { parseTimeoutRange, parseWaitMs, parseWholeNumber } from "./duration.ts";
 import type { EnvVars } from "./env-vars.ts";
-import { FLAGS, type Flag, optionKindOf, repeatedValue, switchFlag } from "./flags.ts";
+import { FLAGS, type Flag, namesPairs, optionKindOf, switchFlag } from "./flags.ts";
 import { GivenValues, isSwitchedOn } from "./given-values.ts";
 import { parseNatsUrls } from "./nats-url.ts";
-import { UsageError, type UsageProblem } from "./usage.ts";
+import { typed as shownArgument, UsageError, type UsageProblem, usageError } from "./usage.ts";
 
 export type { GivenValues };
 
@@ -147,6 +148,18 @@ export function typedValues(
     }
   }
   return given;
+}
+
+/**
+ * Returns the value of a flag that is repeated. Sites and their pairs are joined, and any other value is replaced.
+ * @throws UsageError for pairs beside a plain `--rtt`, which could mean all pairs or only the others
+ */
+function repeatedValue(name: string, earlier: string, later: string): string {
+  if (name === "rtt" && namesPairs(earlier) !== namesPairs(later)) {
+    const values = { earlier: shownArgument(earlier), later: shownArgument(later) };
+    throw usageError((language) => translatorFor(language)("sites.rttMixed", values));
+  }
+  return name === "sites" || (name === "rtt" && namesPairs(later)) ? `${earlier},${later}` : later;
 }
 
 function checkedOption(token: OptionToken, arg: string, flags: readonly Flag[]): readonly [string, string] {

@@ -97,12 +97,6 @@ export function optionKindOf({ value }: Flag): OptionKind {
 /** Returns whether a value of `--rtt` gives the round trips of pairs of sites. */
 export const namesPairs = (rtt: string): boolean => toHalfWidth(rtt).includes("=");
 
-/** Returns the value of a flag that is repeated. Sites and their pairs are joined, and any other value is replaced. */
-export function repeatedValue(name: string, earlier: string, later: string): string {
-  const isJoined = name === "sites" || (name === "rtt" && namesPairs(earlier) && namesPairs(later));
-  return isJoined ? `${earlier},${later}` : later;
-}
-
 type FlagDetails = Pick<Flag, "help" | "allowed" | "variable" | "synonyms">;
 
 /** Defines a flag that is specific to one command, or that has a different default there. */

@@ -5,7 +5,7 @@
 
 import { type PlainKey, type Text, type Translate, translateText } from "../../i18n/messages.ts";
 import type { Synonyms } from "../../i18n/suggest.ts";
-import { clipText, printable } from "../../i18n/text-width.ts";
+import { printable, shortenText } from "../../i18n/text-width.ts";
 import { shownValue } from "../../lib/given-value.ts";
 import { type Flag, PROGRAM } from "./flags.ts";
 import type { NatsFlagName } from "./nats-flags.ts";
@@ -93,7 +93,7 @@ export const usageError = (text: Text): UsageError =>
   new UsageError({ type: "other", describe: (translate) => translateText(translate, text) });
 
 /** Shortens the user's text, so that a file pasted by mistake does not fill the screen, and hides the secrets in it. */
-export const typed = (text: string): string => clipText(printable(String(shownValue("argument", text))), 200);
+export const typed = (text: string): string => shortenText(printable(String(shownValue("argument", text))), 200);
 
 /** Describes the values that the option accepts. */
 export const allowedText = (translate: Translate, option: string, flags: readonly Flag[] = []): string =>

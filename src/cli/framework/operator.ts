@@ -1,7 +1,7 @@
 /** What the commands that send an operator's requests share: their connection, and how they show ages and operands. */
 import { formatSpan } from "../../i18n/format.ts";
 import type { Language } from "../../i18n/language.ts";
-import { clipText, printable } from "../../i18n/text-width.ts";
+import { printable, shortenText } from "../../i18n/text-width.ts";
 import { hasCode } from "../../lib/client/calls/store-access.ts";
 import { connect } from "../../lib/client/connect.ts";
 import type { Graft } from "../../lib/client/graft.ts";
@@ -43,4 +43,4 @@ export function asOperatorOrClient<T>(
 export const formatAge = ({ ageMs, mayBeOlder }: EntryAge, language: Language): string =>
   `${mayBeOlder ? ">= " : ""}${formatSpan(ageMs, language)}`;
 
-export const shownOperand = (text: string): string => clipText(printable(text), 200);
+export const shownOperand = (text: string): string => shortenText(printable(text), 200);

@@ -42,6 +42,8 @@ export const EN = {
   "sites.pairTwice": "the round trip of {value} is given twice. The order of the two sites does not matter.",
   "sites.pairMissing": "the round trip of {value} is missing. Give one time for all pairs, or one for every pair.",
   "sites.rtt": "{value}: a round trip may be at most 10 s.",
+  "sites.rttMixed":
+    "--rtt {earlier} and --rtt {later} cannot be combined. Give one time for all pairs, or one for every pair.",
   "sites.rttAlone": "--rtt gives the round trips between sites: give --sites as well.",
   "sites.otherSize": "{option} {value} contradicts --sites, which has {total} {total|node|nodes}. Leave out {option}.",
 

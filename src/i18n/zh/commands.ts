@@ -40,6 +40,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "sites.pairTwice": "{value} 的往返时间给出了两次。两个站点的先后顺序没有区别。",
   "sites.pairMissing": "缺少 {value} 的往返时间。请给出一个通用的时间，或为每一对站点各给出一个。",
   "sites.rtt": "{value}：往返时间最长为 10 秒。",
+  "sites.rttMixed": "--rtt {earlier} 和 --rtt {later} 不能同时使用。请给出一个通用的时间，或为每一对站点各给出一个。",
   "sites.rttAlone": "--rtt 指定的是站点之间的往返时间：请同时给出 --sites。",
   "sites.otherSize": "{option} {value} 与 --sites 矛盾，后者共有 {total} 个节点。请去掉 {option}。",
 
@@ -384,7 +385,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
     "状态文件 {file} 已损坏，读不出该节点投过的票；未作任何改动。恢复办法：给它一个空目录，让它以新节点的身份重新加入。",
   "error.STATE_NOT_SAVED": "{file} 未能保存（{reason}），因此没有投票；节点继续作跟随者，之后会再试。",
   "error.TWO_LEADERS":
-    "{leader} 和 {other} 同时领导任期 {term}：有节点投了两次票（Go 节点会这样），或者运行的节点数超过了设定的规模。",
+    "{leader} 和 {other} 都成了任期 {term} 的领导者：有节点投了两次票（Go 节点会这样），或者运行的节点数超过了设定的规模。",
   "error.HOOK_FAILED": "应用提供的回调出错（{reason}），因此没有投票，也没有请求投票。",
   "error.STORAGE_FAILED": "写入磁盘失败（{reason}），节点已停止；请修复磁盘后再启动。",
   "error.DISK_FULL": "磁盘已满（{reason}），没有写入任何内容；节点继续运行，请腾出空间。",

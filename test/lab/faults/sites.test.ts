@@ -110,11 +110,13 @@ describe("graft cluster", () => {
   test("joins repeated --sites and repeated pairs of --rtt, and takes the last value of any other flag", () => {
     const args = "--sites eu=2 --sites=us=2,asia=1 --rtt us:eu=80ms --rtt eu:asia=150,us:asia=150 --name a --name b";
     expect(parse(args)).toMatchObject({ settings: { size: 5, layout: LAYOUT, name: "b" } });
-    for (const earlier of ["10ms", "a:b=10ms"])
-      expect(parse(`--sites a=1,b=2 --rtt ${earlier} --rtt 20ms`).settings.layout.rttMs).toEqual({ "a:b": 20 });
+    expect(parse("--sites a=1,b=2 --rtt 10ms --rtt 20ms").settings.layout.rttMs).toEqual({ "a:b": 20 });
   });
 
   test.each([
+    ["--sites a=1,b=2 --rtt a:b=2ms --rtt 80ms", "--rtt a:b=2ms and --rtt 80ms cannot be combined"],
+    ["--sites a=1,b=2 --rtt 80ms --rtt a:b=2ms", "--rtt 80ms and --rtt a:b=2ms cannot be combined"],
+    ["--sites a=1,b=2 --rtt a:b=2ms,80ms", '--rtt cannot be "a:b=2ms,80ms"'],
     ["--sites eu=1 --sites eu=2", "eu is listed twice"],
     ["--sites EU=2,US=1 --rtt eu:us=80ms", "as in --sites: EU, US"],
     ["--sites 北京=3", "Latin letter (A-Z, a-z)"],

@@ -2,7 +2,7 @@
 
 import { KV_EN } from "../../../i18n/en/kv.ts";
 import { createTranslator, textsOf } from "../../../i18n/messages.ts";
-import { clipText, printable } from "../../../i18n/text-width.ts";
+import { printable, shortenText } from "../../../i18n/text-width.ts";
 import { KV_ZH } from "../../../i18n/zh/kv.ts";
 import { toHalfWidth } from "../../../lib/platform/full-width.ts";
 import { KEY_TTL_MS_MAX } from "../../../lib/store/limits.ts";
@@ -202,7 +202,7 @@ function casOf(key: string, value: ValueSource, given: GivenValues, bad: UsageEr
 function parseBy(typed: string): number {
   const text = toHalfWidth(typed);
   if (/^[+-]?\d+$/.test(text) && Number.isSafeInteger(Number(text))) return Number(text);
-  throw usageError(kvText("badBy", { by: clipText(printable(JSON.stringify(typed)), 40) }));
+  throw usageError(kvText("badBy", { by: shortenText(printable(JSON.stringify(typed)), 40) }));
 }
 
 function parseRevision(text: string): number | null {

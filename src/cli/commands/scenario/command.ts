@@ -10,7 +10,7 @@ import { writeFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { failureExitCode, failureMessage } from "../../../i18n/error-message.ts";
 import type { Translate } from "../../../i18n/messages.ts";
-import { clipText, printable, printableJson } from "../../../i18n/text-width.ts";
+import { printable, printableJson, shortenText } from "../../../i18n/text-width.ts";
 import { unreadableClause } from "../../../i18n/unreadable-clause.ts";
 import { SEED_MAX } from "../../../lab/console/prompt-command.ts";
 import { failureText, parseProblemText, warningText } from "../../../lab/console/scenario-text.ts";
@@ -168,7 +168,7 @@ async function readScenario(
     const scenario = parseScenario(text);
     const unfit = unfitFor(backend, scenario);
     if (unfit === null) return { file, text, scenario };
-    const where = { file: printable(file), line: unfit.line, text: clipText(printable(unfit.text), 300) };
+    const where = { file: printable(file), line: unfit.line, text: shortenText(printable(unfit.text), 300) };
     throw new UnusableFileError(translate("scenario.unfit", where));
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;

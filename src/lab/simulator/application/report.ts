@@ -1,6 +1,6 @@
 /** Turns the tally of a search into its report, with a warning for each thing that the pass has not checked. */
 import type { Language } from "../../../i18n/language.ts";
-import { clipText, printable, tableLines } from "../../../i18n/text-width.ts";
+import { printable, shortenText, tableLines } from "../../../i18n/text-width.ts";
 import { type FaultWindow, hasFaults, type SimulateReport } from "./options.ts";
 import { applicationTranslator } from "./story.ts";
 import { AFTER_STEP_MS } from "./survey.ts";
@@ -80,7 +80,7 @@ export function firstLines(lines: readonly string[], language: Language): string
   return [...lines.slice(0, LINES_MAX), applicationTranslator(language)("more", { count: lines.length - LINES_MAX })];
 }
 
-const nameLabel = (name: string): string => clipText(printable(name), NAME_COLUMNS_MAX);
+const nameLabel = (name: string): string => shortenText(printable(name), NAME_COLUMNS_MAX);
 
 function methodsLabel(methods: readonly string[]): string {
   const named = methods.slice(0, METHODS_NAMED_MAX).map(nameLabel);

@@ -1,6 +1,6 @@
 /** The refusal of an import file, which names a line. */
 import type { Language } from "../../../../i18n/language.ts";
-import { clipText, printable } from "../../../../i18n/text-width.ts";
+import { printable, shortenText } from "../../../../i18n/text-width.ts";
 import { kvText } from "../arguments.ts";
 
 export type FileMessage = (language: Language) => string;
@@ -21,4 +21,4 @@ export class ImportFileError extends Error {
   }
 }
 
-export const shown = (text: string): string => clipText(printable(text.slice(0, 400)), 100);
+export const shown = (text: string): string => shortenText(printable(text.slice(0, 400)), 100);
