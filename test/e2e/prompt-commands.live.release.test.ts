@@ -132,7 +132,9 @@ describe("fault commands at the prompt", () => {
     );
     const { why } = await blamed;
     expect(await did("status")).toMatch(
-      new RegExp(`^${why.leader} leads term ${why.term}\n3 of 3 nodes answer\npartition ${leader} \\| .*: heals in`),
+      new RegExp(
+        `^${why.leader} leads term ${why.term}\n3 of 3 nodes answer\n#\\d+ partition ${leader} \\| .*: [1-9]\\d* hits so far; heals in`,
+      ),
     );
     expect(await did("heal")).toBe("healed 1 fault");
     expect(await did("why")).toMatch(
@@ -247,7 +249,7 @@ describe("fault commands at the prompt", () => {
     await did(`crash ${node}`);
     await did(`disk ${leader} slow 1ms`);
     expect(await did(`heal ${node}`)).toMatch(
-      new RegExp(`^healed 1 fault of ${node}\nstill active:\n  disk ${leader} slow 1ms: heals in [^\n]+$`),
+      new RegExp(`^healed 1 fault of ${node}\nstill active:\n  #\\d+ disk ${leader} slow 1ms: heals in [^\n]+$`),
     );
     expect(cluster.node(node).running).toBe(true);
     expect(await did(`heal ${node}`)).toMatch(new RegExp(`^${node} has no fault of its own\nstill active:`));

@@ -1,6 +1,6 @@
 /** English messages of the prompt. */
 export const PROMPT_EN = {
-  "help.no-prompt": "do not read commands from this terminal",
+  "help.no-prompt": "do not read commands from the terminal, a pipe or a file",
   "line.promptHint": "try {commands}, or type help",
   "line.outputDropped":
     "dropped {count} {count|line|lines} of the nodes' {stream}, too much for a terminal; redirect {stream} to a file to keep everything",
@@ -45,18 +45,26 @@ export const PROMPT_EN = {
     "the last {count} pasted {count|line was|lines were} not run, because at most {max} lines can wait",
   "prompt.slow": "{line}: not done yet; you can type other commands in the meantime",
   "prompt.answerTo": "{line}: {answer}",
+  "script.notUnderstood": "line {number} of the input was not understood: {line}",
+  "script.tooLong": "line {number} of the input was not run, because it has more than {max} characters",
+  "script.notText": "line {number} of the input was not run, because it is not text in UTF-8",
+  "script.unreadable": "the input cannot be read: {reason}",
+  "script.notRun": "the cluster stops before line {number} of the input, so the rest is not run",
 
   "prompt.leads": "{node} leads term {term}",
   "prompt.noLeader": "there is no leader",
   "prompt.answering": "{count} of {size} {size|node answers|nodes answer}",
   "prompt.silent": "not answering: {nodes}",
   "prompt.noFaults": "no fault is active",
-  "prompt.faultLeft": "{fault}: heals in {time}",
-  "prompt.faultStays": "{fault}: lasts until you type heal",
+  "prompt.faultHits": "{count} {count|hit|hits} so far; ",
+  "prompt.faultLeft": "#{id} {fault}: {hits}heals in {time}",
+  "prompt.faultStays": "#{id} {fault}: {hits}lasts until you type heal #{id}",
   "prompt.chaosRuns": "chaos {level}, seed {seed}, has been running for {time}",
   "prompt.noWhy": "no leader has been elected yet",
   "prompt.healed": "healed {count} {count|fault|faults}",
   "prompt.healedNode": "healed {count} {count|fault|faults} of {node}",
+  "prompt.healedFault": "healed #{id} {fault}",
+  "prompt.noSuchFault": "no fault #{id} is active; status lists the active faults with their numbers.",
   "prompt.noFaultsOf": "{node} has no fault of its own",
   "prompt.stillActive": "still active:",
   "prompt.noKeys": "there are no keys",
@@ -65,6 +73,7 @@ export const PROMPT_EN = {
   "prompt.moreKeys": "more keys follow; narrow the list with keys PREFIX, or list all with graft kv list",
   "prompt.put": "{key} = {value}, revision {revision}",
   "prompt.got": "{key} = {value}, revision {revision}",
+  "prompt.cutValue": "{start}… ({count} {count|byte|bytes} in all)",
   "prompt.bytes": "{count} {count|byte|bytes} of binary data",
   "prompt.deleted": "{key} is deleted",
   "prompt.noLeaderFor": "there is no leader, and none was elected within {time}: nothing was executed.",
@@ -143,7 +152,7 @@ export const PROMPT_EN = {
 
   "prompt.for": "{what} for {time}",
   "prompt.untilHeal": "{what}; this lasts until you type heal",
-  "prompt.untilHeal.page": '{what}; this lasts until you click "Heal all"',
+  "prompt.untilHeal.page": '{what}; this lasts until you heal it in the Faults tab, or click "Heal all"',
   "prompt.timeRange": "{min} to {max}",
   "prompt.sides": " and ",
   "prompt.did.crash": "{node} has crashed",
@@ -188,9 +197,9 @@ export const PROMPT_EN = {
   "prompt.help.head.page": "Type a command, and press Enter.",
   "prompt.help.more": "more:",
   "prompt.help.foot":
-    "leader, followers and all stand for nodes. A fault heals after its time, or\n" +
-    "after 60 s; a node that is down waits for heal. A fault that would break the\n" +
-    'quorum is refused, unless the line ends with "force".',
+    "leader and follower name a node; a list may also have followers or all. A fault\n" +
+    "heals after its time, or after 60 s; a node that is down waits for heal.\n" +
+    'A fault that would break the quorum is refused, unless it ends with "force".',
   "prompt.help.status": "show the leader, nodes and active faults",
   "prompt.help.show": "show a node's role, vote, indexes and timers",
   "prompt.help.log": "show the last entries of a node's log",
@@ -199,7 +208,7 @@ export const PROMPT_EN = {
   "prompt.help.partition": "split nodes, sites and clients into sides",
   "prompt.help.link": "drop, delay or reorder messages on a link",
   "prompt.help.disk": "make a disk full, slow, stuck or failing",
-  "prompt.help.heal": "end all faults, or those of one node: heal n2",
+  "prompt.help.heal": "end all faults, or some: heal #2, heal n2",
   "prompt.help.why": "explain the last leader change (or: why all)",
   "prompt.help.put": "write a key, as any client does",
   "prompt.help.get": "read a key, linearizable; keys lists them",
@@ -239,5 +248,9 @@ export const PROMPT_EN = {
   "prompt.column.log": "bytes that its log and snapshots take on disk",
   "prompt.column.snapshot": "index of the last entry in its latest snapshot, or 0 without one",
   "prompt.help.siteForms": "In a cluster with --sites:",
+  "prompt.help.kinds": "The kinds of message:",
+  "prompt.help.ends": "from and to each take one node, or all, which is their default.",
+  "prompt.help.holdEnds": "release or heal ends the hold, and delivers its messages.",
+  "prompt.help.faultNumbers": "heal #2 ends the fault that status lists as #2, and heal n2 those of node n2.",
   "prompt.help.forms": "Examples:",
 } as const;

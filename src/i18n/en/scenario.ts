@@ -5,7 +5,7 @@ export const SCENARIO_EN = {
   "scenario.needsQuotes":
     'Put a key, a value or a lock in double quotes, such as "config/color", unless it is a whole number or a word of ASCII letters, digits, _ and -.',
   "scenario.suggest": 'Did you mean "{suggestion}"?',
-  "scenario.or": " or ",
+  "scenario.or": "{first} or {second}",
   "scenario.expected.statement":
     'a statement, such as "crash leader", "wait leader within 5s" or "expect term = 2" (docs/reference/scenarios.md lists all)',
   "scenario.expected.condition": 'a condition, such as "leader = n1", "n2 applied" or "no vote from n2 in term 3"',
@@ -14,7 +14,10 @@ export const SCENARIO_EN = {
   "scenario.expected.number": "a whole number",
   "scenario.expected.percent": "a percentage from 0% to 100%",
   "scenario.expected.drift": "a drift, such as +1% or -0.5%",
-  "scenario.expected.messageKind": 'the name of a message: "any", {kinds}',
+  "scenario.expected.messageKind": "the name of a message ({kinds})",
+  "scenario.expected.faultNumber": "the number of a fault (such as #2)",
+  "scenario.expected.noFaultNumber":
+    "the end of the line (only the prompt numbers its faults; to end one fault of a scenario, give it a duration)",
   "scenario.expected.key": "a key",
   "scenario.expected.value": "a value",
   "scenario.expected.newValue":

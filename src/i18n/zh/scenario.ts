@@ -7,7 +7,7 @@ export const SCENARIO_ZH: Readonly<Record<keyof typeof SCENARIO_EN, string>> = {
   "scenario.needsQuotes":
     '键、值或锁名如果不是整数，也不是由英文字母、数字、_ 和 - 组成的单词，就要加双引号，例如 "颜色"。',
   "scenario.suggest": "是不是想写“{suggestion}”？",
-  "scenario.or": " 或 ",
+  "scenario.or": "{first} 或 {second}",
   "scenario.expected.statement":
     "一条语句，例如 crash leader、wait leader within 5s、expect term = 2（全部语句见 docs/zh/reference/scenarios.md）",
   "scenario.expected.condition": "一个条件，例如 leader = n1、n2 applied、no vote from n2 in term 3",
@@ -16,7 +16,9 @@ export const SCENARIO_ZH: Readonly<Record<keyof typeof SCENARIO_EN, string>> = {
   "scenario.expected.number": "一个整数",
   "scenario.expected.percent": "0% 到 100% 之间的百分比",
   "scenario.expected.drift": "时钟偏差，例如 +1%、-0.5%",
-  "scenario.expected.messageKind": "一种消息：any、{kinds}",
+  "scenario.expected.messageKind": "一种消息（{kinds}）",
+  "scenario.expected.faultNumber": "故障的编号（例如 #2）",
+  "scenario.expected.noFaultNumber": "行尾（故障只在提示符下才有编号；要单独结束场景中的某个故障，请给它写上时长）",
   "scenario.expected.key": "一个键",
   "scenario.expected.value": "一个值",
   "scenario.expected.newValue": "前面各行没有写入过这个键的值，这样读到它就知道是哪次写入",

@@ -82,3 +82,12 @@ export type ClusterEvent =
   /** The broker that this cluster started has died, and is being restarted. */
   | { readonly type: "brokerDied"; readonly reason: string }
   | { readonly type: "clusterStopped" };
+
+/**
+ * Returns when a fault ends, on a clock that showed `atMs` at its event. Returns null if it does not end by itself. A
+ * fault that returns after it was hidden has only the rest of its time.
+ */
+export function endOfFault(event: Extract<ClusterEvent, { active: ActiveFault }>, atMs: number): number | null {
+  const { beganAtMs, endsAtMs } = event.active;
+  return endsAtMs === null ? null : atMs + endsAtMs - (event.returnedAtMs ?? beganAtMs);
+}

@@ -9,7 +9,7 @@
 import { failureMessage } from "../../i18n/error-message.ts";
 import type { Language } from "../../i18n/language.ts";
 import { type Translate, translatorFor } from "../../i18n/messages.ts";
-import { clipText, printable } from "../../i18n/text-width.ts";
+import { printable, shortenText } from "../../i18n/text-width.ts";
 import { momentSpan, noteLine, summaryLine } from "../cluster/text/event-line.ts";
 import { EventLines } from "../cluster/text/event-lines.ts";
 import { type Span, type Style, span } from "../cluster/text/span.ts";
@@ -25,7 +25,7 @@ import { clusterSummary, currentLeader, headings, type NodeRow, nodeCells } from
 import { NodeWatch, POLL_PERIOD_MS } from "./node-watch.ts";
 import { ChaosControl } from "./prompt-chaos.ts";
 import type { PromptCommand } from "./prompt-command.ts";
-import { PromptExecutor } from "./prompt-executor.ts";
+import { PromptExecutor, shownKey } from "./prompt-executor.ts";
 import { parsePromptLine } from "./prompt-grammar.ts";
 import { columnOf, problemLines } from "./prompt-text.ts";
 import { placesOf, type RunningCluster } from "./running-cluster.ts";
@@ -198,7 +198,7 @@ class PageView implements ConsoleView {
   /** Writes a key of the Store form. The text bypasses the prompt's grammar, which cannot quote every key and value. */
   async put({ key, value, language }: Extract<PageAction, { type: "put" }>): Promise<void> {
     if (this.#running === null || !this.#options.takesCommands) return;
-    this.#echo(`put ${key} ${clipText(value, ANSWER_COLUMNS)}`);
+    this.#echo(`put ${shownKey(key)} ${shortenText(value, ANSWER_COLUMNS)}`);
     await this.#execute({ type: "put", key, value }, this.#running.executors[language]);
   }
 

@@ -11,6 +11,8 @@ export type PromptCommand =
   | { readonly type: "status" | "heal" | "quit" }
   /** Ends the faults of one node. */
   | { readonly type: "healNode"; readonly node: NodeName }
+  /** Ends the fault that `status` lists under this number. */
+  | { readonly type: "healFault"; readonly id: number }
   /** With `all`, every retained explanation is shown instead of only the latest. */
   | { readonly type: "why"; readonly all: boolean }
   /** `show` prints the state of a node, and `log` the end of its log. */

@@ -10,17 +10,18 @@ import { formatSpan } from "../../i18n/format.ts";
 import type { Language } from "../../i18n/language.ts";
 import { type Translate, translatorFor } from "../../i18n/messages.ts";
 import { quorumClause } from "../../i18n/quorum-clause.ts";
-import { clipText, printable } from "../../i18n/text-width.ts";
+import { clipText, printable, shortenText } from "../../i18n/text-width.ts";
 import { whySentence } from "../../i18n/why-sentence.ts";
 import { type GraftError, isGraftError } from "../../lib/errors.ts";
 import type { ClusterEvent } from "../cluster/events.ts";
 import type { CancellableTimers } from "../dashboard/cancellable-timers.ts";
 import { isOfNode, lifetimeOf } from "../faults/kinds-of-fault.ts";
+import { faultText } from "../faults/write-fault.ts";
 import { UnresolvedName } from "../scenario/conditions.ts";
 import type { NodeName } from "../scenario/language/syntax.ts";
 import { type NodeRoster, oneIn, resolvedFault, severalIn } from "../scenario/resolve.ts";
 import { faultAnswer } from "./fault-answer.ts";
-import type { SeenFault } from "./fault-watch.ts";
+import { faultStatusLine, type SeenFault } from "./fault-watch.ts";
 import { logLines, stateLines } from "./inspection-text.ts";
 import type { ChaosControl } from "./prompt-chaos.ts";
 import type { PromptCommand } from "./prompt-command.ts";
@@ -51,6 +52,10 @@ export interface PromptExecutorDeps {
 const KEY_VALUE_MS = 5_000;
 /** The timeout of a node's report. A healthy node answers much sooner. */
 const REPORT_MS = 500;
+/** How long `why` waits for an election and its explanation. This covers the default election timeouts. */
+const EXPLANATION_MS = 1_500;
+const EXPLANATION_POLL_MS = 20;
+const KEY_COLUMNS_MAX = 80;
 const VALUE_COLUMNS_MAX = 200;
 /** The most keys that `keys` prints. */
 const LISTED_KEYS_MAX = 50;
@@ -63,6 +68,8 @@ export class PromptExecutor {
   #keyValue: Promise<KeyValue> | null = null;
   /** The callbacks that wait for the next leader. */
   #leaderWaiters: ((node: string) => void)[] = [];
+  /** The term of the latest leader that was observed. */
+  #term = 0;
   /** True while a typed fault is being injected. Its answer reports the fault, so views need not print the event. */
   isInjecting = false;
 
@@ -80,7 +87,9 @@ export class PromptExecutor {
   }
 
   observe(event: ClusterEvent): void {
-    if (event.type === "leaderChange") for (const resolve of this.#leaderWaiters.splice(0)) resolve(event.node);
+    if (event.type !== "leaderChange") return;
+    this.#term = event.term;
+    for (const resolve of this.#leaderWaiters.splice(0)) resolve(event.node);
   }
 
   async close(): Promise<void> {
@@ -111,6 +120,8 @@ export class PromptExecutor {
         return [await this.#heal()];
       case "healNode":
         return this.#healNode(this.#idOf(command.node));
+      case "healFault":
+        return [await this.#healFault(command.id)];
       case "keys":
         return this.#keys(command.prefix);
       case "put":
@@ -180,16 +191,16 @@ export class PromptExecutor {
     return remaining.length === 0 ? [healed] : [healed, translate("prompt.stillActive"), ...remaining];
   }
 
-  /** Returns a line for each active fault. */
+  async #healFault(id: number): Promise<string> {
+    const { cluster } = this.#deps;
+    const active = cluster.faults.find((one) => one.id === id);
+    if (active === undefined) throw new RefusedError(this.#translate("prompt.noSuchFault", { id }));
+    await cluster.endFault(active);
+    return this.#translate("prompt.healedFault", { id, fault: faultText(active.fault) });
+  }
+
   #faultLines(): string[] {
-    const translate = this.#translate;
-    return this.#deps
-      .faults()
-      .map(({ statement: fault, leftMs }) =>
-        leftMs === null
-          ? translate("prompt.faultStays", { fault })
-          : translate("prompt.faultLeft", { fault, time: formatSpan(leftMs, translate.language) }),
-      );
+    return this.#deps.faults().map((fault) => faultStatusLine(this.#translate, fault));
   }
 
   async #status(): Promise<string[]> {
@@ -237,7 +248,18 @@ export class PromptExecutor {
     });
   }
 
-  #why(all: boolean): string[] {
+  /** In a script, `why` follows `crash leader` at once. It would then explain the election before that crash. */
+  async #untilExplained(): Promise<void> {
+    const { cluster, timers } = this.#deps;
+    for (let waitedMs = 0; waitedMs < EXPLANATION_MS; waitedMs += EXPLANATION_POLL_MS) {
+      const [latest] = cluster.whys;
+      if (latest?.leader === cluster.leader && latest.term >= this.#term) return;
+      await new Promise<void>((resolve) => timers.after(EXPLANATION_POLL_MS, resolve));
+    }
+  }
+
+  async #why(all: boolean): Promise<string[]> {
+    await this.#untilExplained();
     const translate = this.#translate;
     const { whys } = this.#deps.cluster;
     const [latest] = whys;
@@ -248,11 +270,11 @@ export class PromptExecutor {
   async #keyCommand(command: Extract<PromptCommand, { type: "put" | "get" | "delete" }>): Promise<string> {
     const translate = this.#translate;
     const { client } = await this.#connected();
-    const key = printable(command.key);
+    const key = shownKey(command.key);
     switch (command.type) {
       case "put": {
         const revision = await client.put(command.key, new TextEncoder().encode(command.value));
-        return translate("prompt.put", { key, value: shown(command.value), revision });
+        return translate("prompt.put", { key, value: this.#shownValue(command.value), revision });
       }
       case "get": {
         const item = await client.get(command.key, "linearizable");
@@ -273,7 +295,7 @@ export class PromptExecutor {
     if (items.length === 0 && prefix === "") return [translate("prompt.noKeys")];
     if (items.length === 0) {
       const advice = /[*?＊？]/u.test(prefix) ? [translate("prompt.notPattern")] : [];
-      return [translate("prompt.noKeysWith", { prefix: shown(prefix) }), ...advice];
+      return [translate("prompt.noKeysWith", { prefix: shownKey(prefix) }), ...advice];
     }
     const keys = items.map(({ key }) => printable(key));
     return next === null ? keys : [...keys, translate("prompt.moreKeys")];
@@ -281,7 +303,15 @@ export class PromptExecutor {
 
   #valueText({ value }: { readonly value: Uint8Array }): string {
     const bytes = Buffer.from(value);
-    return isUtf8(bytes) ? shown(bytes.toString("utf8")) : this.#translate("prompt.bytes", { count: bytes.length });
+    if (!isUtf8(bytes)) return this.#translate("prompt.bytes", { count: bytes.length });
+    return this.#shownValue(bytes.toString("utf8"));
+  }
+
+  /** A value may itself end with an ellipsis, so one that is cut also gets its size. */
+  #shownValue(value: string): string {
+    const whole = printable(value);
+    const start = clipText(whole, VALUE_COLUMNS_MAX);
+    return start === whole ? whole : this.#translate("prompt.cutValue", { start, count: Buffer.byteLength(value) });
   }
 
   /** Opens the connection on first use. After a failure, the next call tries again. */
@@ -365,4 +395,4 @@ export class PromptExecutor {
 /** Rejects a command. The message is already translated for the user. */
 class RefusedError extends Error {}
 
-const shown = (value: string): string => clipText(printable(value), VALUE_COLUMNS_MAX);
+export const shownKey = (key: string): string => shortenText(printable(key), KEY_COLUMNS_MAX);

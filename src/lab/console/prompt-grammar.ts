@@ -108,10 +108,24 @@ const RULES: Readonly<Partial<Record<PromptKeyword, Rule>>> = {
   chaos,
 };
 
-/** Parses `heal`, `heal all` or `heal n2`. */
+/**
+ * Parses `heal`, `heal all`, `heal n2` or `heal #2`. To the cursor every `#` begins a comment, so a mistyped number
+ * would end all faults. On this line, a comment therefore needs a space and a word after its `#`.
+ */
 function heal(cursor: TokenCursor, names: Names): PromptCommand {
-  const node = cursor.take("all") ? null : takeNode(cursor, names);
-  return node === null ? { type: "heal" } : { type: "healNode", node };
+  const isAll = cursor.take("all");
+  const node = isAll ? null : takeNode(cursor, names);
+  const takesNumber = !isAll && node === null;
+  if (takesNumber) cursor.expect("faultNumber");
+  cursor.end();
+  const line = toHalfWidth(cursor.text).replace(/#\s+\p{L}.*/su, "");
+  const marked = /#(\S*)\s*/u.exec(line);
+  if (marked === null) return node === null ? { type: "heal" } : { type: "healNode", node };
+  if (!takesNumber) failAt(cursor, marked.index, "end");
+  const [token, digits = ""] = marked;
+  if (!/^\d{1,15}$/.test(digits)) failAt(cursor, marked.index, "faultNumber");
+  const endAt = marked.index + token.length;
+  return endAt === line.length ? { type: "healFault", id: Number(digits) } : failAt(cursor, endAt, "end");
 }
 
 /** Parses `add` or `add n4`. */

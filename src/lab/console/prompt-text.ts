@@ -2,10 +2,12 @@
  * The help and the error messages of the prompt. An error gives its position, what was expected there, and an example.
  */
 
+import { SENTENCE_GAPS } from "../../i18n/clauses.ts";
 import type { Translate } from "../../i18n/messages.ts";
 import { suggest } from "../../i18n/suggest.ts";
-import { clipText, columns, printable, textWidth } from "../../i18n/text-width.ts";
+import { columns, printable, shortenText, textWidth } from "../../i18n/text-width.ts";
 import { siteInCommand } from "../dashboard/protocol.ts";
+import { MESSAGE_KINDS } from "../faults/message-kinds.ts";
 import type { ExpectedToken } from "../scenario/language/cursor.ts";
 import type { PromptProblem } from "./prompt-command.ts";
 import {
@@ -20,7 +22,7 @@ import {
 import { expectedText, oneExpected, suggestionText } from "./scenario-text.ts";
 
 const TOKEN_COLUMNS_MAX = 60;
-const typed = (text: string): string => clipText(printable(text), TOKEN_COLUMNS_MAX);
+const typed = (text: string): string => shortenText(printable(text), TOKEN_COLUMNS_MAX);
 
 /** Returns the column of the error, counted from 1. */
 export const columnOf = (problem: PromptProblem): number =>
@@ -60,7 +62,8 @@ function unknownLines(translate: Translate, keyword: string): string[] {
   const suggestion = suggest(keyword, PROMPT_KEYWORDS, SYNONYMS);
   if (suggestion === null || !isPromptKeyword(suggestion))
     return [sentence, translate("prompt.commands", { commands: PROMPT_KEYWORDS.join(" ") })];
-  return [`${sentence} ${translate("scenario.suggest", { suggestion })}`, exampleLine(translate, suggestion)];
+  const question = translate("scenario.suggest", { suggestion });
+  return [sentence + SENTENCE_GAPS[translate.language] + question, exampleLine(translate, suggestion)];
 }
 
 function linkLines(translate: Translate, condition: string, [from, to]: readonly string[]): string[] {
@@ -128,7 +131,7 @@ const FORMS: Readonly<Record<PromptKeyword, readonly string[]>> = {
   status: ["status"],
   show: ["show n1", "show leader"],
   log: ["log n1", "log leader"],
-  heal: ["heal", "heal n2", "heal all"],
+  heal: ["heal", "heal #2", "heal n2", "heal all"],
   why: ["why", "why all"],
   help: ["help", "help pause", "help table"],
   quit: ["quit"],
@@ -161,7 +164,7 @@ const FORMS: Readonly<Record<PromptKeyword, readonly string[]>> = {
     "link all > n3 reorder 50ms",
   ],
   block: ["block AppendEntries from leader 5s", "block any from n1 to n2 5s"],
-  hold: ["hold Heartbeat to follower 5s", "hold any from n1 to n2"],
+  hold: ["hold Heartbeat to follower 5s", "hold any from n1 to n2", "hold PreVote from all to n3"],
   release: ["release"],
   clock: ["clock n2 jump 5m", "clock n2 drift +1%"],
   disk: ["disk n3 full", "disk n3 slow 200ms 10s", "disk n3 stuck 2s", "disk n3 fails fsync", "disk n3 well"],
@@ -191,8 +194,19 @@ export function commandHelpLines(
     translate("prompt.help.forms"),
     ...indented(FORMS[keyword]),
     ...(siteForms.length === 0 ? [] : [translate("prompt.help.siteForms"), ...indented(siteForms)]),
+    ...(keyword === "block" || keyword === "hold" ? filterLines(translate) : []),
+    ...(keyword === "hold" ? [translate("prompt.help.holdEnds")] : []),
+    ...(keyword === "heal" ? [translate("prompt.help.faultNumbers")] : []),
   ];
 }
+
+const KINDS_COLUMNS = 76;
+
+const filterLines = (translate: Translate): string[] => [
+  translate("prompt.help.kinds"),
+  ...wrapped(["any", ...Object.keys(MESSAGE_KINDS)], " ", KINDS_COLUMNS).map((line) => `  ${line}`),
+  translate("prompt.help.ends"),
+];
 
 const EXPLAINED_COLUMNS = [
   "currentTerm",

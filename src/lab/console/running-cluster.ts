@@ -17,7 +17,7 @@ export type PromptKvClient = Pick<KvClient, "put" | "delete" | "get" | "listKeys
 /** The subset of a cluster that the views and the prompt need. */
 export interface RunningCluster
   extends Pick<Cluster, "nodeIds" | "leader" | "nextId" | "faults" | "whys">,
-    Pick<Cluster, "heal" | "add" | "remove" | "replace" | "close" | "kill"> {
+    Pick<Cluster, "heal" | "endFault" | "add" | "remove" | "replace" | "close" | "kill"> {
   /** The whole cluster, whose nodes the dashboard traces. A fake has none. */
   readonly lab?: Cluster;
   node(id: string): RunningClusterNode;

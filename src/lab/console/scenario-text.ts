@@ -3,9 +3,10 @@
  * was expected there.
  */
 
+import { joinItems, SENTENCE_GAPS } from "../../i18n/clauses.ts";
 import type { Translate } from "../../i18n/messages.ts";
 import { suggest } from "../../i18n/suggest.ts";
-import { clipText, printable, textWidth } from "../../i18n/text-width.ts";
+import { printable, shortenText, textWidth } from "../../i18n/text-width.ts";
 import { MESSAGE_KINDS } from "../faults/message-kinds.ts";
 import type { ScenarioAnswer, ScenarioNode } from "../scenario/backend.ts";
 import type { ClientView } from "../scenario/clients/named-client.ts";
@@ -15,7 +16,7 @@ import type { ActualState, ScenarioFailure } from "../scenario/result.ts";
 import type { ScenarioWarning } from "../scenario/warnings.ts";
 
 const EXPECTED_MAX = 12;
-const shown = (text: string): string => clipText(printable(text), 300);
+const shown = (text: string): string => shortenText(printable(text), 300);
 const quoted = (text: string): string => `"${shown(text)}"`;
 const seconds = (ms: number): string => (ms / 1_000).toFixed(3);
 
@@ -35,7 +36,8 @@ export const markAt = (text: string, column: number): string =>
   `${" ".repeat(textWidth(printable(text.slice(0, column - 1))))}^`;
 
 export function suggestionText(translate: Translate, { found, expected, needsQuotes }: SyntaxProblem): string {
-  if (needsQuotes) return ` ${translate("scenario.needsQuotes")}`;
+  const gap = SENTENCE_GAPS[translate.language];
+  if (needsQuotes) return `${gap}${translate("scenario.needsQuotes")}`;
   const isStatement = expected.some((one) => one.type === "kind" && one.kind === "statement");
   const literals = expected.flatMap((one) => (one.type === "literal" ? [one.text] : []));
   const isMessage = expected.some((one) => one.type === "kind" && one.kind === "messageKind");
@@ -45,7 +47,7 @@ export function suggestionText(translate: Translate, { found, expected, needsQuo
     ...(isMessage ? Object.keys(MESSAGE_KINDS) : []),
   ];
   const suggestion = suggest(found, known);
-  return suggestion === null ? "" : ` ${translate("scenario.suggest", { suggestion })}`;
+  return suggestion === null ? "" : `${gap}${translate("scenario.suggest", { suggestion })}`;
 }
 
 export function expectedText(
@@ -56,14 +58,22 @@ export function expectedText(
   const kinds = expected.filter((one) => one.type === "kind");
   const literals = expected.filter((one) => one.type === "literal");
   const all = [...kinds, ...literals].slice(0, EXPECTED_MAX).map((one) => textOf(translate, one));
-  const last = all.pop() ?? "";
-  return all.length === 0 ? last : `${all.join(", ")}${translate("scenario.or")}${last}`;
+  return alternatives(translate, all);
+}
+
+/** Returns "a, b or c". */
+function alternatives(translate: Translate, items: readonly string[]): string {
+  const second = items.at(-1) ?? "";
+  if (items.length < 2) return second;
+  return translate("scenario.or", { first: joinItems(translate.language, items.slice(0, -1)), second });
 }
 
 export function oneExpected(translate: Translate, one: ExpectedToken): string {
   if (one.type === "literal") return quoted(one.text);
   if (one.kind !== "messageKind") return translate(`scenario.expected.${one.kind}`);
-  return translate("scenario.expected.messageKind", { kinds: Object.keys(MESSAGE_KINDS).join(", ") });
+  return translate("scenario.expected.messageKind", {
+    kinds: joinItems(translate.language, Object.keys(MESSAGE_KINDS)),
+  });
 }
 
 export function failureText(translate: Translate, file: string, failure: ScenarioFailure): string {
@@ -106,11 +116,11 @@ function reasonLines(translate: Translate, failure: ScenarioFailure): string[] {
     case "noFailure":
       return [noFailureLine(translate, failure)];
     case "value": {
-      const expected = failure.expected.map((value) => valueText(translate, value)).join(translate("scenario.or"));
+      const values = failure.expected.map((value) => valueText(translate, value));
       return [
         translate("scenario.failed.value", {
           key: shown(failure.key),
-          expected,
+          expected: alternatives(translate, values),
           value: valueText(translate, failure.value),
         }),
       ];

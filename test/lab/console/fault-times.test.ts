@@ -19,7 +19,13 @@ const WALL_MS = 1_700_000_000_000;
 const BEGAN = {
   type: "faultBegan",
   statement: "isolate n1",
-  active: { id: 1, fault: { type: "isolate", nodes: ["n1"] }, beganAtMs: WALL_MS, endsAtMs: WALL_MS + 90_000 },
+  active: {
+    id: 1,
+    fault: { type: "isolate", nodes: ["n1"] },
+    beganAtMs: WALL_MS,
+    endsAtMs: WALL_MS + 90_000,
+    hits: 14,
+  },
 } as const;
 
 test.each([
@@ -40,10 +46,10 @@ test("a fault's time counts down to 0, and the table rounds it up to whole secon
 test("a fault that a later one had hidden comes back with only the rest of its time", () => {
   const watch = new FaultWatch();
   watch.observe({ ...BEGAN, returnedAtMs: WALL_MS + 70_000 }, 75_000);
-  expect(watch.seen(80_000)).toEqual([{ statement: "isolate n1", leftMs: 15_000 }]);
+  expect(watch.seen(80_000)).toEqual([{ id: 1, hits: 14, statement: "isolate n1", leftMs: 15_000 }]);
 });
 
-test("the command `status` says when a fault heals, and for how long chaos has run", async () => {
+test("the command `status` gives a fault's number, hits and end, and for how long chaos has run", async () => {
   let nowMs = 5000;
   const cluster = { nodeIds: [], leader: null, chaos: () => new Promise(() => {}) } as never;
   const chaos = new ChaosControl({ cluster, translate: english, nowMs: () => nowMs, emit() {}, fail() {} });
@@ -53,7 +59,7 @@ test("the command `status` says when a fault heals, and for how long chaos has r
   nowMs += 47_800;
   const executor = new PromptExecutor({ cluster, language: "en", chaos, faults: () => watch.seen(nowMs) } as never);
   expect((await executor.execute({ type: "status" })).lines.slice(-2)).toEqual([
-    "isolate n1: heals in 42.2 s",
+    "#1 isolate n1: 14 hits so far; heals in 42.2 s",
     "chaos rough, seed 7, has been running for 47.8 s",
   ]);
 });

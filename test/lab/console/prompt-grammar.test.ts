@@ -20,6 +20,7 @@ import {
   PROMPT_COMMANDS,
   PROMPT_KEYWORDS,
 } from "../../../src/lab/console/prompt-tokens.ts";
+import { MESSAGE_KINDS } from "../../../src/lab/faults/message-kinds.ts";
 import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
 import { repeats } from "../../support/repeats.ts";
 
@@ -45,6 +46,43 @@ const fault = (it: object, more: object = {}): object => ({
   forMs: null,
   force: false,
   ...more,
+});
+
+describe("a `#` after `heal`", () => {
+  test.each(["heal #2", " heal  #2 ", "heal ＃２", "heal #2 # the cut"])("names one fault in %j", (line) => {
+    expect(command(line)).toEqual({ type: "healFault", id: 2 });
+  });
+
+  test.each(["heal # all of them", "heal all # 全部"])("begins a comment in %j", (line) => {
+    expect(command(line)).toEqual({ type: "heal" });
+  });
+
+  test.each([
+    ["heal #", "6: expected the number of a fault"],
+    ["heal # 2", "6: expected the number of a fault"],
+    ["heal #x", "6: expected the number of a fault"],
+    ["heal #2,3", "6: expected the number of a fault"],
+    ["heal #2 #3", "9: expected the end of the line"],
+    ["heal #2 n1", "9: expected the end of the line"],
+    ["heal n2 #3", "9: expected the end of the line"],
+    ["heal all #3", "10: expected the end of the line"],
+  ])("never ends more faults than were meant: %j is refused", (line, message) => {
+    expect(errorText(line)).toContain(message);
+  });
+
+  test("is refused before a number in a scenario, where it would end all faults", () => {
+    expect(() => parseScenario("cluster of 3\nafter 1s heal #2")).toThrow("line 2, column 15");
+    expect(parseScenario("cluster of 3\nheal # as in #2").statements).toHaveLength(1);
+  });
+});
+
+test.each(LANGUAGES)("`help hold` and the error for a wrong kind name each kind of message once, in %s", (language) => {
+  const help = commandHelpLines(translatorFor(language), "hold").join("\n");
+  expect(help).toContain("release");
+  for (const kind of ["any", ...Object.keys(MESSAGE_KINDS)]) {
+    expect(help.split(/\s/)).toContain(kind);
+    expect(errorText("hold x", language).match(new RegExp(`\\b${kind}\\b`, "g"))).toHaveLength(1);
+  }
 });
 
 describe("a line at the prompt", () => {
@@ -148,7 +186,7 @@ describe("an invalid line is reported with its column and what was expected", ()
     ["put", "4: expected a key, but the line ends here."],
     ["put a", "6: expected a value, but the line ends here."],
     ["get a b", '7: expected the end of the line, but found "b".'],
-    ["heal n9", '6: expected a node (n1 n2 n3 leader follower), the end of the line or "all"'],
+    ["heal n9", "6: expected a node (n1 n2 n3 leader follower), the number of a fault (such as #2), the end"],
     ["heal n1 n2", "9: expected the end of the line"],
     ["keys a b", '8: expected the end of the line, but found "b".'],
     ["revive n2", 'Did you mean "restart"?'],
@@ -192,8 +230,8 @@ describe("an invalid line is reported with its column and what was expected", ()
   });
 
   test("in Chinese, if that is the chosen language", () => {
-    expect(errorText("crash n9", "zh")).toMatch(/^7: 此处应为 一个节点（n1 n2 n3 leader follower）/);
-    expect(errorText("crsh", "zh")).toBe("1: 没有“crsh”这个命令。 是不是想写“crash”？");
+    expect(errorText("crash n9", "zh")).toMatch(/^7: 此处应为一个节点（n1 n2 n3 leader follower）/);
+    expect(errorText("crsh", "zh")).toBe("1: 没有“crsh”这个命令。是不是想写“crash”？");
   });
 
   const token = fc.constantFrom(

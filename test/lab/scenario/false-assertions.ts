@@ -104,6 +104,7 @@ export const FALSE_CONDITIONS: readonly string[] = [
   `${HELD}; held Heartbeat to n3`,
   `${HELD}; no held any`,
   `${HELD}; no held Heartbeat from n1 to n2`,
+  `${HELD}; no held Heartbeat from all to all`,
 
   "try write k = v on n2; write k acknowledged",
   "write k = v; write k refused",

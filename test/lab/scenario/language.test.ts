@@ -252,7 +252,7 @@ describe("a syntax error is reported with its line, its column and what was expe
   });
 
   test("in Chinese", () => {
-    expect(errorText("cluster of 3\npause n2 for 3", "zh")).toMatch(/^story:2:14：此处应为 一段时间.*，实际却是 "3"。/);
+    expect(errorText("cluster of 3\npause n2 for 3", "zh")).toMatch(/^story:2:14：此处应为一段时间.*，实际却是 "3"。/);
     expect(errorText("cluster of 3\ncut n1 n2", "zh")).toMatch(/应为 ">" 或 "<>"，实际却是 "n2"。/);
   });
 

@@ -19,6 +19,8 @@ export type ExpectedKind =
   | "percent"
   | "drift"
   | "messageKind"
+  | "faultNumber"
+  | "noFaultNumber"
   | "key"
   | "value"
   | "newValue"

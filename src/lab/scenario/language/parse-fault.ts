@@ -1,5 +1,6 @@
 /** Parses fault statements, and the statements that undo them: `heal`, `release`, `resume`, `disk n2 well`. */
 
+import { toHalfWidth } from "../../../lib/platform/full-width.ts";
 import {
   type DiskFault,
   type LinkCondition,
@@ -23,6 +24,7 @@ import {
   needTimes,
   takeLifetime,
 } from "./keywords.ts";
+import { failAt } from "./parse-key.ts";
 import type { NodeName } from "./syntax.ts";
 
 type Rule = (cursor: TokenCursor, names: Names) => ScenarioFault<NodeName>;
@@ -119,6 +121,12 @@ function rival(cursor: TokenCursor, names: Names): ScenarioFault<NodeName> {
   return { type: "rival", as };
 }
 
+/** At the prompt `heal #2` ends one fault. Here the number would be a comment, and the line would end them all. */
+function heal(cursor: TokenCursor): ScenarioFault<NodeName> {
+  const numberAt = toHalfWidth(cursor.text).search(/(?<=^[^#]*)#\d+(?!\S)/);
+  return numberAt < 0 ? { type: "heal" } : failAt(cursor, numberAt, "noFaultNumber");
+}
+
 /** `clients 5`, `clients stop` */
 function clients(cursor: TokenCursor): ScenarioFault<NodeName> {
   return { type: "clients", count: cursor.take("stop") ? 0 : needNumber(cursor, "clientCount") };
@@ -161,7 +169,7 @@ const FAULTS: Readonly<Record<string, Rule>> = {
   cut: (cursor, names) => ({ type: "cut", links: needLinks(cursor, names) }),
   partition,
   isolate: (cursor, names) => ({ type: "isolate", nodes: needPlaces(cursor, names) }),
-  heal: () => ({ type: "heal" }),
+  heal,
   link,
   release: () => ({ type: "release" }),
   clock,
