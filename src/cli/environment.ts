@@ -78,6 +78,8 @@ export interface JobEnvironment extends StoppableEnvironment {
 
 export interface ClusterCommandEnvironment extends JobEnvironment {
   readonly stdin: InputStream;
+  /** Opens the standard input if it is a pipe or a file. Returns null for a terminal or another device. */
+  readonly openScript: () => AsyncIterable<Buffer> | null;
   /** Calls `callback` when the process exits for any reason except SIGKILL. The callback must be synchronous. */
   readonly onExit: (callback: () => void) => void;
   /** @throws GraftError INVALID_OPTION if the port is not available */

@@ -156,6 +156,7 @@ export class FakeCluster implements RunningCluster {
   whys: RunningCluster["whys"] = [];
   inject: RunningCluster["inject"] = () => Promise.resolve();
   heal = (): Promise<void> => Promise.resolve();
+  endFault: RunningCluster["endFault"] = () => Promise.resolve();
   add = (): Promise<string> => Promise.resolve(this.nextId);
   remove = (): Promise<void> => Promise.resolve();
   replace = (): Promise<void> => Promise.resolve();
@@ -181,6 +182,8 @@ export interface FakeEnvironmentOptions {
   readonly terminal?: { columns: number; rows: number } | null;
   /** Whether the standard input is a terminal. The default is false. */
   readonly keyboard?: boolean;
+  /** Whether the standard input is a pipe. The default is false. */
+  readonly pipe?: boolean;
 }
 
 export class FakeEnvironment {
@@ -207,7 +210,7 @@ export class FakeEnvironment {
   openPage: ClusterCommandEnvironment["openPage"] = () => Promise.reject(new Error("no page was expected"));
   readonly #timers = new Set<Timer>();
 
-  constructor({ args = [], env = {}, terminal = null, keyboard = false }: FakeEnvironmentOptions = {}) {
+  constructor({ args = [], env = {}, terminal = null, keyboard = false, pipe = false }: FakeEnvironmentOptions = {}) {
     this.stdin = new FakeKeyboard(keyboard);
     this.stdout = new FakeStream(terminal);
     this.stderr = new FakeStream(terminal);
@@ -215,6 +218,7 @@ export class FakeEnvironment {
       args,
       env,
       stdin: this.stdin,
+      openScript: () => (pipe ? this.stdin : null),
       stdout: this.stdout,
       stderr: this.stderr,
       timers: {

@@ -132,7 +132,7 @@ export async function follow(page: string, text = read(page)): Promise<{ command
     if (SETUP.includes(typed)) return;
     if (typed === "nats-server") return startServer(port);
     expect(typed).not.toMatch(/^npm /);
-    const command = typed.replace(/^npx graft /, `node node_modules/graft-ts/${PACKAGE.bin.graft} `);
+    const command = typed.replace(/(?<=^|\| )npx graft /, `node node_modules/graft-ts/${PACKAGE.bin.graft} `);
     const [, number = ""] = /^(?:terminal|终端) (\d)$/.exec(comment) ?? [];
     const staysOpen = number !== "";
     await stop(number);

@@ -14,7 +14,7 @@ beforeEach((context) => skipOnWindows(context, "a POSIX shell and signals"));
 
 test.each(
   ["docs", "docs/zh"].flatMap((folder) => [
-    { page: `${folder}/getting-started.md`, commands: 5, outputs: 2 },
+    { page: `${folder}/getting-started.md`, commands: 6, outputs: 3 },
     { page: `${folder}/locks.md`, commands: 4, outputs: 4 },
     { page: `${folder}/schedules-and-shards.md`, commands: 11, outputs: 3 },
   ]),

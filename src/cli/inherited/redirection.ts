@@ -1,4 +1,4 @@
-/** Recognizes that the standard output is redirected to a file. */
+/** Recognizes that a standard stream is redirected. */
 import { fstatSync } from "node:fs";
 import { Socket } from "node:net";
 
@@ -11,6 +11,17 @@ export function isFile(stream: typeof process.stdout): boolean {
     return status.isFile() || status.isBlockDevice() || status.isCharacterDevice();
   } catch {
     // A worker thread, or a Windows program without a console, has no such descriptor.
+    return false;
+  }
+}
+
+/** A parent in Node.js passes a socket in place of a pipe. Terminals and /dev/null are neither pipes nor files. */
+export function isInputPipeOrFile(): boolean {
+  try {
+    const status = fstatSync(0);
+    return status.isFIFO() || status.isSocket() || status.isFile();
+  } catch {
+    // A Windows program without a console has no such descriptor.
     return false;
   }
 }

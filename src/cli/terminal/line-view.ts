@@ -26,9 +26,9 @@ export function lineView(
   const print = (spans: readonly Span[]) => stdout.write(`${spansText(spans, false)}\n`);
   return {
     promptArea: null,
-    event: (event, atMs) => {
+    event: (event, atMs, isAlreadyShown = false) => {
       const line = quiet ? null : eventLines.lineFor(event, atMs);
-      if (line !== null) print(line(language));
+      if (line !== null && !isAlreadyShown) print(line(language));
       if (event.type === "clusterStarted") for (const note of connectLines(translate, event, atMs)) print(note);
     },
     chaos: (note, atMs) => {

@@ -52,7 +52,7 @@ export interface ClusterCommandSettings extends ClusterServers, SharedRaftSettin
   readonly dashboardPort: number | null;
   /** Null runs the cluster until it is stopped. */
   readonly durationMs: number | null;
-  /** Whether to show the prompt when the command runs in a terminal. */
+  /** Whether to read commands from the standard input. */
   readonly prompt: boolean;
 }
 

@@ -12,6 +12,7 @@ import { canMoveCursor } from "../../terminal/guarded-output.ts";
 import { jsonView } from "../../terminal/json-view.ts";
 import { lineView } from "../../terminal/line-view.ts";
 import { liveView } from "../../terminal/live-view.ts";
+import type { ScriptStreams } from "../../terminal/script.ts";
 import { type ClusterCommandSettings, clusterSettingsOf } from "./arguments.ts";
 import { clusterEnvironment } from "./environment.ts";
 import { ClusterRun } from "./run.ts";
@@ -38,12 +39,13 @@ type Request = CommandRequest<ClusterCommandSettings>;
 
 async function run(request: Request, environment: ClusterCommandEnvironment): Promise<ExitCode> {
   const { settings, language, stdout } = request;
-  const own = viewFor(request, environment);
+  const script = scriptOf(request, environment);
+  const own = viewFor(request, environment, script !== null);
   const requests: { stop: () => void } = { stop: () => undefined };
   // A signal may arrive at once. Without a dashboard nothing is awaited, so the handlers are installed in this tick.
   const view = settings.dashboardPort === null ? own : await withPage(own, request, environment, () => requests.stop());
   if (typeof view === "number") return view;
-  const run = new ClusterRun(environment, view, settings, language);
+  const run = new ClusterRun(environment, view, settings, language, script);
   requests.stop = () => run.requestStop();
   stdout.whenBroken(() => run.requestStop());
   return run.exitCode();
@@ -76,12 +78,22 @@ async function withPage(
   }
 }
 
+/** Returns null unless commands come from a pipe or a file. */
+function scriptOf(
+  { program, json, settings, stdout, stderr }: Request,
+  environment: ClusterCommandEnvironment,
+): ScriptStreams | null {
+  const input = settings.prompt && !json && settings.chaos === null ? environment.openScript() : null;
+  return input === null ? null : { input, stdout, printError: (text) => stderr.write(`${program}: ${text}\n`) };
+}
+
 function viewFor(
   { program, json, language, settings, stdout, stderr }: Request,
   environment: ClusterCommandEnvironment,
+  hasScript: boolean,
 ): ConsoleView {
   if (json) return jsonView(stdout, stderr, language, program);
-  if (!canMoveCursor(stdout)) return lineView(stdout, stderr, language, settings.chaos !== null, program);
+  if (hasScript || !canMoveCursor(stdout)) return lineView(stdout, stderr, language, settings.chaos !== null, program);
   return liveView(environment, stdout, stderr, { language, colours: wantsColours(environment.env) }, program);
 }
 

@@ -7,12 +7,14 @@ import { checkOptions, SIZE_DEFAULT } from "../../../lab/cluster/options.ts";
 import type { ClusterCommandEnvironment } from "../../environment.ts";
 import { suspendGroup, thisProcess } from "../../framework/this-process.ts";
 import { isInBackground } from "../../inherited/background.ts";
+import { isInputPipeOrFile } from "../../inherited/redirection.ts";
 import { Keyboard } from "../../terminal/keyboard.ts";
 
 export const clusterEnvironment = (): ClusterCommandEnvironment => ({
   ...thisProcess,
   // Windows has no background jobs.
   stdin: process.platform === "win32" ? process.stdin : new Keyboard(),
+  openScript: () => (isInputPipeOrFile() ? process.stdin : null),
   isInBackground,
   suspend: suspendGroup,
   onExit: (callback) => process.on("exit", callback),

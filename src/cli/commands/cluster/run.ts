@@ -23,7 +23,9 @@ import type { LogLevel } from "../../../lib/node/worker/protocol.ts";
 import { LogLimit } from "../../../lib/platform/log-limit.ts";
 import type { ClusterCommandEnvironment } from "../../environment.ts";
 import type { ExitCode } from "../../framework/command.ts";
+import type { LineRunnerDeps } from "../../terminal/line-runner.ts";
 import { Prompt } from "../../terminal/prompt.ts";
+import { Script, type ScriptStreams } from "../../terminal/script.ts";
 import { StopSignals } from "../../terminal/stop-signals.ts";
 import type { ChaosFlags, ClusterCommandSettings } from "./arguments.ts";
 import { withTemporaryFolderAdvice } from "./temporary-folder.ts";
@@ -35,6 +37,7 @@ export class ClusterRun {
   readonly #view: ConsoleView;
   readonly #settings: ClusterCommandSettings;
   readonly #language: Language;
+  readonly #scriptStreams: ScriptStreams | null;
   readonly #stops: StopSignals;
   readonly #logLimit: LogLimit;
   #tally = EMPTY_TALLY;
@@ -42,6 +45,8 @@ export class ClusterRun {
   #held: { readonly event: WatchedEvent; readonly atMs: number }[] | null = [];
   /** Null if there is no prompt. */
   #prompt: Prompt | null = null;
+  /** Null unless commands come from a pipe or a file. */
+  #script: Script | null = null;
   #state: "starting" | "running" | "over" = "starting";
 
   constructor(
@@ -49,11 +54,13 @@ export class ClusterRun {
     view: ConsoleView,
     settings: ClusterCommandSettings,
     language: Language,
+    scriptStreams: ScriptStreams | null,
   ) {
     this.#environment = environment;
     this.#view = view;
     this.#settings = settings;
     this.#language = language;
+    this.#scriptStreams = scriptStreams;
     this.#stops = new StopSignals(environment, () => this.#stopping());
     this.#logLimit = new LogLimit(
       environment.stderr,
@@ -76,7 +83,7 @@ export class ClusterRun {
     } finally {
       this.#state = "over";
       this.#stops.close();
-      this.#prompt?.leave();
+      this.#commands?.leave();
       this.#view.close();
     }
   }
@@ -95,7 +102,7 @@ export class ClusterRun {
     // In an interactive run, the user has seen or caused any node failure, so it does not affect the exit code.
     const succeeded = this.#takesCommands || this.#tally.failedNodes.length === 0;
     if (verdict !== null) return verdict.verdict === "ok" ? 0 : 1;
-    return succeeded ? 0 : 1;
+    return succeeded && this.#script?.hasFailed !== true ? 0 : 1;
   }
 
   /** Closes the cluster gracefully. Resolves to false if a second signal arrives first. */
@@ -111,32 +118,40 @@ export class ClusterRun {
     this.#stopWithoutNodes();
     const { chaos } = this.#settings;
     if (chaos !== null) return this.#chaos(cluster, chaos);
-    this.#openPrompt(cluster);
+    if (this.#scriptStreams === null) this.#openPrompt(cluster);
+    else this.#script = new Script({ ...this.#scriptStreams, ...this.#runnerDeps(cluster) });
     await this.#untilStopped();
-    const closed = Promise.all([this.#prompt?.close(), endChaos(cluster)]).then(() => null);
+    const closed = Promise.all([this.#commands?.close(), endChaos(cluster)]).then(() => null);
     return Promise.race([closed, this.#stops.kill.then(() => "killed" as const)]);
   }
 
-  /** Whether a user can restart stopped nodes, at the prompt or on the dashboard. */
+  /**
+   * Whether a user stops and restarts nodes: at the prompt, on the dashboard, or with a script. A service may inherit a
+   * pipe, so a script counts only once it has asked for a fault.
+   */
   get #takesCommands(): boolean {
-    return this.#prompt !== null || this.#settings.dashboardPort !== null;
+    return this.#prompt !== null || this.#settings.dashboardPort !== null || this.#script?.injectsFaults === true;
+  }
+
+  get #commands(): Prompt | Script | null {
+    return this.#prompt ?? this.#script;
+  }
+
+  #runnerDeps(cluster: RunningCluster): Omit<LineRunnerDeps, "area"> {
+    return {
+      environment: this.#environment,
+      cluster,
+      language: this.#language,
+      onChaos: (note) => this.#view.chaos(note, this.#environment.nowMs()),
+      onQuit: () => this.#stops.interrupt(),
+    };
   }
 
   #openPrompt(cluster: RunningCluster): void {
     const { promptArea: area } = this.#view;
     if (!this.#settings.prompt || area === null || this.#environment.stdin.isTTY !== true) return;
-    const environment = this.#environment;
-    const view = this.#view;
-    const language = this.#language;
     const open = (): void => {
-      this.#prompt ??= new Prompt({
-        environment,
-        view,
-        area,
-        cluster,
-        language,
-        onQuit: () => this.#stops.interrupt(),
-      });
+      this.#prompt ??= new Prompt({ ...this.#runnerDeps(cluster), environment: this.#environment, area });
     };
     if (area.isInForeground) return open();
     // A cluster that starts in the background gets its prompt after `fg`.
@@ -145,7 +160,7 @@ export class ClusterRun {
   }
 
   #stopping(): void {
-    this.#prompt?.leave();
+    this.#commands?.leave();
     this.#view.stopping(this.#environment.nowMs());
   }
 
@@ -209,7 +224,7 @@ export class ClusterRun {
     this.#tally = tallied(this.#tally, event, atMs);
     if (event.type === "clusterStopped") return;
     if (event.type === "nodeStarted") this.#releaseHeld();
-    const isAnswer = this.#prompt?.observe(event, atMs) === true;
+    const isAnswer = this.#commands?.observe(event, atMs) === true;
     if (this.#held === null) this.#view.event(event, atMs, isAnswer);
     else this.#held.push({ event, atMs });
     // After a crash, the supervisor either restarts the node or emits `nodeGivenUp`.
