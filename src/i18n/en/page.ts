@@ -14,6 +14,7 @@ export const PAGE_EN = {
   "notice.silent": "The command is not responding. It is suspended or hung.",
   "notice.over": "The command has stopped. Its next run prints a new address.",
   "request.failed": "The request has failed. {reason}",
+  "request.running": "Running {line} …",
   "request.waits": "The command is not responding. It will get this request if it resumes.",
   "field.tooLong.key":
     "Nothing was written. The key has {bytes} {bytes|byte|bytes}, and the store takes at most {max}.",
@@ -39,6 +40,7 @@ export const PAGE_EN = {
   "action.heal": "Heal all",
   "action.writes": "Keep writing",
   "action.add": "Add a node",
+  "action.adding": "Adding a node. It starts, catches up, and then votes …",
   "action.crash": "Crash",
   "action.restart": "Restart",
   "action.pause": "Pause for 5 s",
@@ -209,6 +211,16 @@ export const PAGE_EN = {
   "panel.charts": "Charts",
   "panel.events": "Events",
   "panel.jobs": "Jobs",
+  "panel.faults": "Faults",
+
+  "faults.none": "No fault is in force.",
+  "faults.note": "A hit is a message that the fault has dropped, held or otherwise affected.",
+  "faults.hits": "{count} {count|hit|hits}",
+  "faults.left": "{time} left",
+  "faults.stays": "until healed",
+  "faults.heal": "Heal",
+  "faults.healOne": "Heal #{id}",
+  "faults.ended": "That fault is no longer in force.",
 
   "jobs.filter": "Filter by name or namespace",
   "jobs.schedules": "Schedules",

@@ -15,6 +15,7 @@ import {
   type About,
   type AlarmsMessage,
   type FaultMark,
+  type FaultsMessage,
   type GapsMessage,
   type InBothLanguages,
   type JobsMessage,
@@ -91,7 +92,7 @@ export class Feed {
   }
 
   /** Sends a message that replaces the previous one of its type, unless the two are equal. */
-  set(message: About | AlarmsMessage | GapsMessage | JobsMessage | StoreMessage | StoryMessage): void {
+  set(message: About | AlarmsMessage | FaultsMessage | GapsMessage | JobsMessage | StoreMessage | StoryMessage): void {
     if (JSON.stringify(message) === JSON.stringify(this.#latest.get(message.type))) return;
     this.#latest.set(message.type, message);
     this.#send(message);

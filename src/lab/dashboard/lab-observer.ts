@@ -9,8 +9,8 @@
 import { within } from "../../lib/platform/deadline.ts";
 import type { Timing } from "../../lib/raft/core/types.ts";
 import type { Cluster } from "../cluster/cluster.ts";
-import type { ClusterEvent } from "../cluster/events.ts";
-import type { Fault } from "../faults/fault.ts";
+import { type ClusterEvent, endOfFault } from "../cluster/events.ts";
+import type { ActiveFault } from "../faults/active-fault.ts";
 import { amongNodes } from "../faults/sites.ts";
 import type { CancellableTimers } from "./cancellable-timers.ts";
 import { faultMark } from "./fault-mark.ts";
@@ -26,9 +26,10 @@ export interface ObserverEnvironment {
 
 interface MarkedFault {
   readonly markId: number;
-  readonly fault: Fault<string>;
+  readonly active: ActiveFault;
   readonly statement: string;
   readonly fromMs: number;
+  readonly endsAtMs: number | null;
 }
 
 /** The store is read in every third period. */
@@ -95,13 +96,16 @@ export class LabObserver {
         return this.#stopped(event.node, event.type === "nodeStopped" ? "down" : "removed", atMs);
       case "faultBegan": {
         this.#marks += 1;
-        const marked = { markId: this.#marks, fault: event.active.fault, statement: event.statement, fromMs: atMs };
-        this.#inForce.set(event.active.id, marked);
-        return this.#mark(marked);
+        const { active, statement } = event;
+        const marked = { markId: this.#marks, active, statement, fromMs: atMs, endsAtMs: endOfFault(event, atMs) };
+        this.#inForce.set(active.id, marked);
+        this.#mark(marked);
+        return this.#listFaults();
       }
       case "faultEnded":
         feed.faultEnded(this.#inForce.get(event.active.id)?.markId ?? 0, atMs);
         this.#inForce.delete(event.active.id);
+        this.#listFaults();
     }
   }
 
@@ -133,8 +137,19 @@ export class LabObserver {
     if (this.#nodeSites.size > known) for (const marked of this.#inForce.values()) this.#mark(marked);
   }
 
-  #mark({ markId, fault, statement, fromMs }: MarkedFault): void {
-    this.#feed.fault(faultMark(markId, amongNodes(fault, this.#nodeSites), fromMs, statement));
+  #mark({ markId, active, statement, fromMs }: MarkedFault): void {
+    this.#feed.fault(faultMark(markId, amongNodes(active.fault, this.#nodeSites), fromMs, statement));
+  }
+
+  #listFaults(): void {
+    const faults = [...this.#inForce.values()].map(({ active: { id, hits }, markId, statement, endsAtMs }) => ({
+      id,
+      markId,
+      statement,
+      hits,
+      endsAtMs,
+    }));
+    this.#feed.set({ type: "faults", faults: faults.sort((a, b) => a.id - b.id) });
   }
 
   /** The peers of a crashed node may react before the supervisor has seen its thread end. */
@@ -160,6 +175,7 @@ export class LabObserver {
     this.#feed.observed(nowMs);
     this.#feed.tick(nowMs);
     this.#periods += 1;
+    if (this.#inForce.size > 0) this.#listFaults();
     const cluster = this.#running?.cluster;
     const source = cluster?.leader ?? cluster?.nodeIds.find((id) => cluster.node(id).running) ?? null;
     this.#request(this.#periods % STORE_PERIODS === 1 ? source : null);

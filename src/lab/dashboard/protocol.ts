@@ -73,6 +73,25 @@ export interface FaultMark {
   readonly untilMs: number | null;
 }
 
+/** A fault that has not ended. */
+export interface FaultInForce {
+  /** The number that `heal #2` takes. */
+  readonly id: number;
+  /** The id of the fault's latest `FaultMark`. */
+  readonly markId: number;
+  readonly statement: string;
+  /** Null if the fault does not act on messages. */
+  readonly hits: number | null;
+  /** Null if the fault does not end by itself. */
+  readonly endsAtMs: number | null;
+}
+
+export interface FaultsMessage {
+  readonly type: "faults";
+  /** Oldest first. */
+  readonly faults: readonly FaultInForce[];
+}
+
 /** A time in which the dashboard has not observed the cluster. */
 export interface ObservationGap {
   readonly fromMs: number;
@@ -126,7 +145,7 @@ export interface JobsMessage {
 export const STORY_STEPS = { election: 5, crash: 5, partition: 5, snapshot: 4, fencing: 5 } as const;
 export type StoryName = keyof typeof STORY_STEPS;
 
-export type PanelName = "logs" | "store" | "charts" | "events" | "jobs";
+export type PanelName = "logs" | "store" | "charts" | "events" | "jobs" | "faults";
 
 /** What the page shows for one step of a story. The sentence has the key `story.<name>.<step>`. */
 export interface Scene {
@@ -173,6 +192,7 @@ export type PageMessage =
   | TraceUpdate
   | Leadership
   | FaultMark
+  | FaultsMessage
   | GapsMessage
   | Sample
   | StoreMessage

@@ -126,6 +126,27 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await agreesWithApi();
     }
 
+    test("a fault's bar leads to the list of faults, whose button ends that fault alone", async () => {
+      const node = await follower();
+      await tab("Events");
+      for (const line of [`link all > ${node} duplicate 50%`, `disk ${node} slow 5ms`]) {
+        await page.locator("#line").fill(line);
+        await page.locator("#line").press("Enter");
+        await shows(".faults span").toContain(line);
+      }
+      await page.locator(".faults span").first().click();
+      await shows("#faults .chosen").toMatch(/^#1link all > n\d duplicate 50%[1-9]\d* hits?.* leftHeal$/);
+      await shows("#tab-faults .tag").toBe("2");
+      await expectAccessible(page);
+      await page.getByRole("button", { name: "Heal #1" }).dblclick();
+      await shows("#toast").toContain("healed #1 link");
+      await shows("#faults li b").toBe("#2");
+      await page.locator(".faults span").first().click({ force: true });
+      await shows("#toast").toBe("That fault is no longer in force.");
+      await click("Heal #2");
+      await shows("#faults .note:visible").toBe("No fault is in force.");
+    });
+
     test("a new user crashes the leader, replays the election slowly, and sees why the winner won", async () => {
       const { node: old, term: oldTerm } = lastEvent("leaderChange");
       const posted: (string | null)[] = [];
@@ -185,7 +206,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       }
       const firstElection = await page.locator("#why-title").textContent();
       await click("Crash the leader");
-      await shows("#toast").toContain('until you click "Heal all"');
+      await shows("#toast").toContain('until you heal it in the Faults tab, or click "Heal all"');
       await shows("#why-title").not.toBe(firstElection);
       const bottomOf = (selector: string) =>
         page.locator(selector).evaluate((element) => element.getBoundingClientRect().bottom);

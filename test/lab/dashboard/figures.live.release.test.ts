@@ -81,6 +81,37 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")("the page's f
   /** The slider has 2,000 steps. */
   const slideTo = (percent: number) => page.getByLabel("Moment shown").fill(String(20 * percent));
 
+  test("an arrow shows that a log lies below the edge, until the reader has scrolled to it", async () => {
+    await open(trace(Array.from({ length: 12 }, (_, at) => ({ atMs: 99_000, node: `n${at + 1}`, view: view({}) }))));
+    const hasArrow = () => each("#panel-logs .legend", (legend) => getComputedStyle(legend, "::before").content);
+    await hasArrow().toEqual(['""']);
+    await page.locator("#panel-logs").evaluate((panel) => panel.scrollTo(0, panel.scrollHeight));
+    await hasArrow().toEqual(["none"]);
+  });
+
+  test("a command that has no answer yet is shown as under way", async () => {
+    page = await browser.newPage({ locale: "en-US" });
+    onTestFinished(() => page.close());
+    await page.goto(await serveMessages([], { takesCommands: true }));
+    await page.getByRole("button", { name: "Add a node" }).click();
+    await texts("#toast").toEqual([expect.stringContaining("Adding a node")]);
+    await page.getByRole("button", { name: "Heal all" }).click();
+    await texts("#toast").toEqual(["Running heal …"]);
+  });
+
+  test("the Faults tab of a page that is read only shows hits and times, but no buttons", async () => {
+    const faults = [
+      { id: 2, markId: 5, statement: "cut n1 > n2", hits: 1, endsAtMs: 142_200 },
+      { id: 3, markId: 6, statement: "crash n3", hits: null, endsAtMs: null },
+    ];
+    await open({ type: "faults", faults });
+    await tab("Faults");
+    await each("#faults li", (row) => row.innerText.replace(/\s+/g, " ")).toEqual([
+      "#2 cut n1 > n2 1 hit 43.0 s left",
+      "#3 crash n3 until healed",
+    ]);
+  });
+
   test("the Jobs tab shows each run's times and duration, its place on the axis, and a schedule's interval and delay", async () => {
     // The axis is 98.8% wide and spans 988 s, so 10 s are 1%.
     const runs = [run("running", 600, 600, null), run("failed", 300, 302, 302.25), run("succeeded", 0, 0, 45)];

@@ -357,6 +357,14 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       }
     });
 
+    test("a double click on Next or Previous moves by one step", async () => {
+      const page = await open(LESSONS_FILE, "#election/3", { ...DESKTOP, ...STILL });
+      await page.locator("#next").dblclick();
+      await shows(page, "#step-position").toMatch(/^Step 4 /);
+      await page.locator("#previous").dblclick();
+      await shows(page, "#step-position").toMatch(/^Step 3 /);
+    });
+
     test("a link to an unknown lesson opens the first step of the first lesson, and says so", async () => {
       const page = await open(LESSONS_FILE, "#figure-9/4", { ...DESKTOP, ...STILL });
       await shows(page, "#step-position").toBe("Step 1 of 7");

@@ -5,11 +5,11 @@ import { shownSitesOf, splitCommand } from "./reach.ts";
 import { t } from "./text.ts";
 
 export function actionsView({ model, player, choice, command, act }: Context): View {
-  const run = (line: () => string) => (): void => {
+  function run(line: string, notice?: string): void {
     player.goLive();
     choice.term = null;
-    command(line());
-  };
+    command(line, notice);
+  }
   function partition(): string {
     const nodes = model.history.nodesAt(model.latestMs);
     return splitCommand(nodes, shownSitesOf(model.about, nodes));
@@ -19,24 +19,11 @@ export function actionsView({ model, player, choice, command, act }: Context): V
   const element = html(
     "div",
     { class: "actions", role: "group" },
-    button(
-      { class: "primary" },
-      run(() => "crash leader"),
-      icon("bolt"),
-      label("action.crashLeader"),
-    ),
-    button({}, run(partition), label("action.split")),
-    button(
-      {},
-      run(() => "heal"),
-      label("action.heal"),
-    ),
+    button({ class: "primary" }, () => run("crash leader"), icon("bolt"), label("action.crashLeader")),
+    button({}, () => run(partition()), label("action.split")),
+    button({}, () => run("heal"), label("action.heal")),
     writes,
-    button(
-      {},
-      run(() => "add"),
-      label("action.add"),
-    ),
+    button({}, () => run("add", t("action.adding")), label("action.add")),
   );
   countDoubleClickOnce(element);
   return {

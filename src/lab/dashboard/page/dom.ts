@@ -51,16 +51,34 @@ export function button(attributes: Attributes, onClick: () => void, ...children:
 
 /**
  * Ignores the second click of a double click on the buttons in `element`. It would repeat what they do to the cluster,
- * such as a crash of the leader, a write or a step of a story.
+ * such as a crash of the leader, a write or a step of a story. With `countsEachTap`, quick taps of a finger all count,
+ * because that is how a reader pages on a phone.
  */
-export function countDoubleClickOnce<Target extends HTMLElement>(element: Target): Target {
+export function countDoubleClickOnce<Target extends HTMLElement>(
+  element: Target,
+  { countsEachTap = false } = {},
+): Target {
   const ignoreRepeat = (event: MouseEvent): void => {
+    if (countsEachTap && event instanceof PointerEvent && event.pointerType === "touch") return;
     if (event.detail < 2 || !(event.target instanceof Element) || event.target.closest("button") === null) return;
     event.stopPropagation();
     event.preventDefault();
   };
   element.addEventListener("click", ignoreRepeat, { capture: true });
   return element;
+}
+
+/** Gives `panel` the attribute `data-more` while a part of `content` lies below its edge. Scrollbars may be hidden. */
+export function markHiddenRest(panel: HTMLElement, content: Element): void {
+  const update = (): void => {
+    // A panel scrolls by whole pixels, so a fraction of one may stay hidden.
+    const isCut = content.getBoundingClientRect().bottom - panel.getBoundingClientRect().bottom >= 1;
+    panel.toggleAttribute("data-more", isCut);
+  };
+  const sizes = new ResizeObserver(update);
+  sizes.observe(panel);
+  sizes.observe(content);
+  panel.addEventListener("scroll", update);
 }
 
 const ICONS = {

@@ -40,8 +40,12 @@ let toastTimer: ReturnType<typeof setTimeout> | undefined;
 const context: Context = {
   model,
   player,
-  choice: { term: null, panel: "logs" },
-  command: (line) => void send(`command?lang=${language}`, line),
+  choice: { term: null, panel: "logs", fault: null },
+  command(line, notice = t("request.running", { line })) {
+    // The Events tab shows the line itself.
+    if (context.choice.panel !== "events") showToast(notice, "waiting");
+    void send(`command?lang=${language}`, line);
+  },
   act: (action) => void send("action", JSON.stringify(action)),
   showElection(term) {
     context.choice.term = term;
@@ -50,12 +54,28 @@ const context: Context = {
     update();
     why.element.scrollIntoView({ block: "nearest" });
   },
-  toast(text, ok) {
-    setText(set(toast, { class: ok ? null : "failed" }), text);
-    clearTimeout(toastTimer);
-    toastTimer = setTimeout(() => setText(toast, ""), ok ? TOAST_MS : 2 * TOAST_MS);
+  showFault(markId) {
+    if (!model.faultsInForce.some((fault) => fault.markId === markId)) return context.toast(t("faults.ended"), true);
+    context.choice.fault = markId;
+    context.choice.panel = "faults";
+    update();
+    const row = document.querySelector("#faults .chosen");
+    row?.scrollIntoView({ block: "nearest" });
+    row?.querySelector("button")?.focus({ preventScroll: true });
   },
+  toast: (text, ok) => showToast(text, ok ? "done" : "failed"),
 };
+
+/** The notice of a command that is waiting for its answer stays until that answer replaces it. */
+function showToast(text: string, state: "waiting" | "done" | "failed"): void {
+  setText(set(toast, { class: state === "done" ? null : state }), text);
+  clearTimeout(toastTimer);
+  if (state !== "waiting") toastTimer = setTimeout(() => setText(toast, ""), (state === "done" ? 1 : 2) * TOAST_MS);
+}
+
+function endWaiting(): void {
+  if (toast.classList.contains("waiting")) showToast("", "done");
+}
 
 /** Every control that needs the command goes through here, so that none fails without a word. */
 async function send(path: string, body: string): Promise<void> {
@@ -139,6 +159,7 @@ function updateSoon(afterMs = 0): void {
 function receive(message: PageMessage): void {
   model.apply(message);
   if (message.type === "trace") player.launch(message.records);
+  if (message.type === "answer") endWaiting();
   if (message.type === "answer" && context.choice.panel !== "events") context.toast(message.text, message.ok);
   if (message.type === "story" || message.type === "about" || message.type === "answer") return updateSoon();
   const isMoving = player.mode === "live" && !reducedMotion.matches && player.hasLiveFlights;
@@ -147,6 +168,7 @@ function receive(message: PageMessage): void {
 
 function setConnection(state: ConnectionState): void {
   if (state !== connection) updateSoon();
+  if (state === "over") endWaiting();
   connection = state;
   model.isReceiving = state === "open";
 }

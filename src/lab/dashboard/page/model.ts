@@ -5,6 +5,7 @@ import {
   type About,
   type AlarmsMessage,
   type EventLine,
+  type FaultInForce,
   type FaultMark,
   type JobsMessage,
   KEPT,
@@ -40,6 +41,7 @@ export class Model {
   alarms: AlarmsMessage["alarms"] = [];
   jobs: JobsMessage | null = null;
   gaps: readonly ObservationGap[] = [];
+  faultsInForce: readonly FaultInForce[] = [];
   samples: Sample[] = [];
   /** The lines of the event log, by a number that counts them. */
   readonly lines = new Map<number, EventLine>();
@@ -89,6 +91,7 @@ export class Model {
     if (message.type === "alarms") this.alarms = message.alarms;
     if (message.type === "jobs") this.jobs = message;
     if (message.type === "story") this.story = message;
+    if (message.type === "faults") this.faultsInForce = message.faults;
     if (message.type === "gaps") this.gaps = message.gaps;
     if (message.type === "sample") this.samples = [...this.samples, message].slice(-KEPT.samples);
     if (message.type === "line") setBounded(this.lines, ++this.#lineCount, message, LINES_MAX);

@@ -28,7 +28,7 @@ function inLanes(faults: readonly FaultMark[]): (FaultMark & { readonly lane: nu
   });
 }
 
-export function timelineView({ model, player, choice, showElection }: Context): View {
+export function timelineView({ model, player, choice, showElection, showFault }: Context): View {
   let range: TimeRange = [0, 1];
   let widthPx = 0;
   const percentOf = (atMs: number): number =>
@@ -48,7 +48,12 @@ export function timelineView({ model, player, choice, showElection }: Context): 
     return button({ "data-term": Number(term) }, () => showElection(Number(term)));
   });
   const gaps = layer("gaps", () => html("span"));
-  const faults = layer("faults", () => html("span"));
+  // A keyboard reaches the list of faults through its tab, so the bars are no stops of their own.
+  const faults = layer("faults", (id) => {
+    const bar = html("span");
+    bar.addEventListener("click", () => showFault(Number(id)));
+    return bar;
+  });
   const outages = layer("outages", () => html("i"));
   const ticks = layer("ticks", () => html("span"));
   const playhead = html("i", { class: "playhead" });
@@ -158,7 +163,11 @@ export function timelineView({ model, player, choice, showElection }: Context): 
           .filter(isVisible)
           .map((fault) => [String(fault.id), fault] as const),
         ({ element }, { statement, lane, fromMs, untilMs }) => {
-          place(set(element, { class: `lane-${lane}`, title: statement }), fromMs, untilMs);
+          place(
+            set(element, { class: `lane-${lane}${untilMs === null ? " in-force" : ""}`, title: statement }),
+            fromMs,
+            untilMs,
+          );
           setText(element, statement);
         },
       );

@@ -6,7 +6,7 @@ import { formatOutage } from "../outage.ts";
 import type { Leadership } from "../protocol.ts";
 import { ballotsOf, type ShownBallot } from "./ballots.ts";
 import type { Context, View } from "./context.ts";
-import { button, type Child, html, icon, label, named, rebuild, set, setText } from "./dom.ts";
+import { button, type Child, html, icon, label, markHiddenRest, named, rebuild, set, setText } from "./dom.ts";
 import type { Model } from "./model.ts";
 import { lostSitesOf, shownSitesOf } from "./reach.ts";
 import { shortIndexInText, shortTerm, tooltipFor } from "./short-numbers.ts";
@@ -86,18 +86,6 @@ function votesOf(leader: string, ballots: readonly ShownBallot[] | null): Child[
     ),
   );
   return [t("why.majority", { leader, count, size: ballots.length }), html("ul", { class: "ballots" }, ...items)];
-}
-
-/** Gives `panel` the attribute `data-more` while a part of `content` lies below its edge. Scrollbars may be hidden. */
-function markHiddenRest(panel: HTMLElement, content: HTMLElement): void {
-  const update = (): void => {
-    const isCut = content.getBoundingClientRect().bottom > panel.getBoundingClientRect().bottom;
-    panel.toggleAttribute("data-more", isCut);
-  };
-  const sizes = new ResizeObserver(update);
-  sizes.observe(panel);
-  sizes.observe(content);
-  panel.addEventListener("scroll", update);
 }
 
 export function whyView({ model, player, choice }: Context): View {

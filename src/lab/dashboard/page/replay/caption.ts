@@ -1,5 +1,5 @@
 /** The card with the current step's caption, and the controls that move between the steps. */
-import { button, html, icon, label, rebuild, set, setText } from "../dom.ts";
+import { button, countDoubleClickOnce, html, icon, label, rebuild, set, setText } from "../dom.ts";
 import { language, t } from "../text.ts";
 import type { ReplayView, Stepper } from "./stepper.ts";
 
@@ -29,7 +29,7 @@ export function captionView(stepper: Stepper, timeline: Element): ReplayView {
     html("div", { class: "card-head" }, position, html("span", { class: "note keys" }, label("replay.keys"))),
     html("div", { class: "texts" }, html("div", { class: "captions" }, text, all), ending),
     timeline,
-    html("div", { class: "buttons" }, previous, again, next),
+    countDoubleClickOnce(html("div", { class: "buttons" }, previous, again, next), { countsEachTap: true }),
   );
 
   return {
