@@ -90,7 +90,7 @@ function runGraft(project) {
   assert.match(help, /^ {2}lock /m);
   node(project, "run-graft.mjs");
   const failover = "graft bench failover --case kill --trials 1 --lang en".split(" ");
-  assert.match(npm(project, "exec", "--no", "--", ...failover), /phase 2: voting/);
+  assert.match(npm(project, "exec", "--no", "--", ...failover), /^ +voting +\d/m);
 }
 
 function runCronExample(project) {

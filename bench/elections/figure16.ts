@@ -35,6 +35,7 @@ import { type BenchTranslate, benchText } from "../harness/messages.ts";
 import type { Mark } from "../harness/picture.ts";
 import type { Samples } from "../harness/samples.ts";
 import { stepDurationsOf } from "./estimate.ts";
+import { TO_LEADER } from "./failover-record.ts";
 
 /** The one-way delay of a message. A round trip is the paper's broadcast time. */
 const DELAY_MS = [7, 8] as const;
@@ -101,7 +102,7 @@ async function benchFigure16(run: BenchRun): Promise<void> {
     if (curve === undefined || signal.aborted) return;
     const title = `timeouts ${name} ms`;
     const row = rowsUnder(benchText("title.timeouts", { range: name }), options);
-    await runCurve(run, curve, record.spread(title, "ms", row("row.leader")), (lostTerms) => {
+    await runCurve(run, curve, record.spread(`${title}${TO_LEADER}`, "ms", row("row.leader")), (lostTerms) => {
       record.share(`${title}: terms without a leader`, lostTerms > 0, row("row.lostTerms"));
       run.progress(++done, options.cases.length * options.trials);
     });

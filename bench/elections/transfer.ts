@@ -44,7 +44,7 @@ async function benchTransfer({ options, record, signal, progress }: BenchRun): P
   };
   const which = `${nodes} nodes, ${options.broker}`;
   const row = rowsUnder(benchText("title.transfer"), options);
-  const led = record.spread(`hand-over to the new leader, ${which}`, "ms", row("row.leader"));
+  const led = record.spread(`hand-over to the new leader, ${which}`, "ms", row("row.handOver"));
   const gap = record.spread(`longest wait of a client for an answer meanwhile, ${which}`, "ms", row("row.longestWait"));
   const usual = record.spread("its usual wait", "ms", row("row.usualWait"));
   const added = record.spread("the longest less the usual", "ms", row("row.addedWait"));

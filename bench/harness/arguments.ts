@@ -91,6 +91,8 @@ export interface BenchRequest {
   readonly out: string | null;
   /** The JSON file of an earlier run to compare with. */
   readonly against: string | null;
+  /** A checked row passes if it is worse by less than this. */
+  readonly tolerancePercent: number;
   /** The folder for CPU profiles. */
   readonly cpuProf: string | null;
 }
@@ -137,8 +139,17 @@ export function benchRequestOf(name: string, bench: BenchDefaults, typed: Readon
   if (given.has("sites") && options.broker !== "embedded") throw usageError(benchText("usage.sitesEmbedded"));
   if (given.has("peers") && name !== "deployed" && name !== "scale") refuseBesidePeers(given, options);
   if (given.has("fail-if-worse") && !given.has("against")) throw usageError(benchText("usage.needsAgainst"));
+  if (given.has("tolerance") && !given.has("fail-if-worse")) throw usageError(benchText("usage.needsCheck"));
+  const tolerancePercent = optionalFlag(given, "tolerance", parseTolerance) ?? 0;
   const path = (flag: string): string | null => optionalFlag(given, flag, fileName);
-  return { name, options, out: path("out"), against: path("against"), cpuProf: path("cpu-prof") };
+  return { name, options, out: path("out"), against: path("against"), tolerancePercent, cpuProf: path("cpu-prof") };
+}
+
+const TOLERANCE_PERCENT_MAX = 1000;
+
+function parseTolerance(text: string): number | null {
+  const percent = Number(/^(\d+(?:\.\d+)?)%$/.exec(toHalfWidth(text))?.[1]);
+  return percent <= TOLERANCE_PERCENT_MAX ? percent : null;
 }
 
 /** Returns a parser for values that are separated by commas. It drops repetitions. */

@@ -12,7 +12,8 @@ import { tuneGarbageCollection } from "../../src/lab/cluster/memory.ts";
 import { wrapReport } from "../../src/lab/console/wrap.ts";
 import { type BenchRequest, benchRequestOf } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
-import { checkRows, comparedSummaryOf, comparisonText } from "./comparison-report.ts";
+import { checkVerdicts, type RowCheck } from "./check.ts";
+import { comparedSummaryOf, comparisonText } from "./comparison-report.ts";
 import { OWNERS } from "./flags.ts";
 import { benchText, benchTranslatorFor } from "./messages.ts";
 import { ProgressLine } from "./progress.ts";
@@ -35,10 +36,8 @@ import { timingAdvice } from "./timing-advice.ts";
 export type BenchName<Key = keyof typeof BENCH_EN> = Key extends `about.${infer Name}` ? Name : never;
 export type Benches = Readonly<Partial<Record<BenchName, Bench>>>;
 
-export interface BenchTask extends BenchRequest {
+export interface BenchTask extends BenchRequest, RowCheck {
   readonly bench: Bench;
-  /** The command fails unless each row whose name contains one of these texts is as good as in the earlier run. */
-  readonly failIfWorse: readonly string[];
 }
 
 type BenchSyntax = Required<
@@ -81,7 +80,7 @@ export async function measureAndReport(
   signal: AbortSignal,
   emit: (summary: BenchSummary) => void,
 ): Promise<ExitCode> {
-  const { name, options, bench, against, failIfWorse, out } = task;
+  const { name, options, bench, against, out } = task;
   const output: BenchOutput = { out: run.stdout, err: run.stderr, translate: benchTranslatorFor(run.language) };
   const earlier = against === null ? null : readEarlier(output, against, name);
   if (against !== null && earlier === null) return 2;
@@ -96,15 +95,17 @@ export async function measureAndReport(
   else print(output, result, bench);
   const prose = run.json ? run.stderr : run.stdout;
   if (hasBaseline) prose.write(`${comparisonText(output.translate, against, result, earlier, bench)}\n`);
+  const checks = hasBaseline ? checkVerdicts(output.translate, task, result, earlier) : [];
+  const hasFailed = result.failed !== undefined || checks.some(({ hasPassed }) => !hasPassed);
+  const kept = hasFailed || result.interrupted ? against : null;
   // An empty result must not overwrite the files of an earlier run.
   const isWritten =
-    out === null || result.cases.length === 0 || (await writeFiles(output, { folder: out, against }, result, bench));
+    out === null || result.cases.length === 0 || (await writeFiles(output, { folder: out, kept }, result, bench));
   const advice = result.cases.length === 0 ? null : timingAdvice(output.translate, options);
   if (advice !== null) prose.write(`\n${advice}\n`);
   if (error !== null) throw error;
-  const checks = hasBaseline ? failIfWorse.map((part) => checkRows(output.translate, part, result, earlier)) : [];
-  for (const { hasPassed, text } of checks) (hasPassed ? prose : run.stderr).write(`\n${text}\n`);
-  return isWritten && checks.every(({ hasPassed }) => hasPassed) && result.failed === undefined ? 0 : 1;
+  for (const check of checks) (check.hasPassed ? prose : run.stderr).write(`\n${check.text}\n`);
+  return isWritten && !hasFailed ? 0 : 1;
 }
 
 /** An error ends the run, but the results measured before it are kept. */

@@ -1,4 +1,4 @@
-/** Reports the comparison that `--against` asks for, as text, as JSON and as the verdict of `--fail-if-worse`. */
+/** Reports the comparison that `--against` asks for, as text and as JSON. */
 import { printable } from "../../src/i18n/text-width.ts";
 import { wrapReport } from "../../src/lab/console/wrap.ts";
 import type { Bench } from "./bench.ts";
@@ -23,10 +23,10 @@ export interface ComparedSummary extends BenchSummary {
 type CaseChanges = Readonly<Record<"p50" | "p99", FigureChange>> | { readonly rate: FigureChange };
 
 /** The options of both runs are compared as their files describe them. */
-const asInFile = (result: ResultFile): EarlierResult => parseResult(resultText({ ...result, cases: [] }));
+export const asInFile = (result: ResultFile): EarlierResult => parseResult(resultText({ ...result, cases: [] }));
 
 /** A ratio to zero has no value that could be compared. */
-const isComparable = (one: Recorded): boolean => !("rate" in one) || Number.isFinite(one.rate);
+export const isComparable = (one: Recorded): boolean => !("rate" in one) || Number.isFinite(one.rate);
 
 export function comparedSummaryOf(file: string, result: ResultFile, earlier: EarlierResult): ComparedSummary {
   const now = asInFile(result);
@@ -63,38 +63,6 @@ export function comparisonText(
   return `${heading}\n${wrapReport(caseTable(translate, { ...result, cases }, { head, cellsOf }).join("\n"))}`;
 }
 
-/** Says whether each row whose name contains `part` has a median that is no worse than before. */
-export function checkRows(
-  translate: BenchTranslate,
-  part: string,
-  result: ResultFile,
-  earlier: EarlierResult,
-): { readonly hasPassed: boolean; readonly text: string } {
-  const failed = (...lines: readonly string[]) => ({ hasPassed: false, text: lines.map(printable).join("\n") });
-  if (result.interrupted) return failed(translate("check.interrupted"));
-  const rows = result.cases.filter(({ name }) => name.includes(part));
-  if (rows.length === 0) {
-    // The rows of a sweep differ in what stands before the colon.
-    const names = new Set(result.cases.map(({ name }) => `  ${name.split(": ").at(-1)}`));
-    return failed(translate("check.noRow", { part }), ...names);
-  }
-  if (hasOldNetwork(earlier)) return failed(translate("check.oldNetwork"));
-  const now = asInFile(result);
-  const failures = rows.flatMap((one) => {
-    const comparison = compareCases(one, isComparable(one) ? counterpartOf(one, now, earlier) : undefined);
-    if (comparison.type === "missing") return [translate("against.missing", { name: one.name })];
-    const change = comparison.type === "rate" ? comparison.rate : comparison.p50;
-    if (change.verdict === "better" || change.verdict === "noise") return [];
-    return [translate("against.rate", { name: one.name, change: changeText(translate, change) })];
-  });
-  if (failures.length > 0) return failed(translate("check.failed"), ...failures.map((line) => `  ${line}`));
-  return { hasPassed: true, text: printable(translate("check.passed", { part, count: rows.length })) };
-}
-
-/** Version 0.13 has changed what `--rtt` and `--jitter` measure, and only later versions name themselves in a file. */
-const hasOldNetwork = ({ release, settings }: EarlierResult): boolean =>
-  release === null && settings.some(({ rttMs = 0, jitterMs = 0 }) => rttMs + jitterMs > 0);
-
 function headingLines(translate: BenchTranslate, file: string, now: EarlierResult, earlier: EarlierResult): string[] {
   const changes = changedFlags(now, earlier).map((change) => `  ${translate("against.flag", { ...change })}`);
   return [
@@ -121,7 +89,7 @@ function hostLines(translate: BenchTranslate, now: EarlierResult, earlier: Earli
 }
 
 /** A figure that was 0 has no ratio. */
-const changeText = (translate: BenchTranslate, { ratio, verdict }: FigureChange): string =>
+export const changeText = (translate: BenchTranslate, { ratio, verdict }: FigureChange): string =>
   Number.isFinite(ratio)
     ? translate("against.cell", { ratio: ratio.toFixed(2), verdict: translate(`verdict.${verdict}`) })
     : translate("against.fromZero", { verdict: translate(`verdict.${verdict}`) });

@@ -53,6 +53,7 @@ export const INSTALLED_BENCH_FLAGS: readonly Flag[] = [
   benchFlag("out", "DIR", benchText("allowed.folder")),
   benchFlag("against", "FILE", benchText("allowed.against")),
   benchFlag("fail-if-worse", "ROW", benchText("allowed.fail-if-worse")),
+  benchFlag("tolerance", "PERCENT", benchText("allowed.tolerance")),
 ];
 
 /** The flags of `npm run bench`. */

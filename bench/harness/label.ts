@@ -1,6 +1,6 @@
 /**
  * Says where a case stands in the table. Its name stays English, because result files and `--against`
- * identify the case by it.
+ * identify the case by it. That name contains the English text of its row, which users pass to `--fail-if-worse`.
  */
 
 import type { BENCH_EN } from "../../src/i18n/en/bench.ts";

@@ -139,20 +139,19 @@ function isSameFile(one: string, other: string): boolean {
 }
 
 /**
- * Writes the JSON first, so that a failure to draw does not lose the measurements. An interrupted run that would
- * replace the file of `--against` writes all its files under another name.
+ * Writes the JSON first, so that a failure to draw does not lose the measurements. A run that would replace the file
+ * `kept` writes all its files under another name.
  */
 export async function writeFiles(
   output: BenchOutput,
-  { folder, against }: { readonly folder: string; readonly against: string | null },
+  { folder, kept }: { readonly folder: string; readonly kept: string | null },
   result: ResultFile,
   bench: Bench,
 ): Promise<boolean> {
   const { err, translate } = output;
-  const keepsBaseline =
-    result.interrupted && against !== null && isSameFile(against, join(folder, `${result.bench}.json`));
-  const name = keepsBaseline ? `${result.bench}-interrupted` : result.bench;
-  if (keepsBaseline) err.write(`${translate("out.baselineKept", { file: against, name })}\n`);
+  const keepsBaseline = kept !== null && isSameFile(kept, join(folder, `${result.bench}.json`));
+  const name = keepsBaseline ? `${result.bench}-${result.interrupted ? "interrupted" : "failed"}` : result.bench;
+  if (keepsBaseline) err.write(`${translate("out.baselineKept", { file: kept, name })}\n`);
   const written: string[] = [];
   const write = (ending: (typeof ENDINGS)[number], bytes: string | Uint8Array): void => {
     const file = join(folder, `${name}.${ending}`);

@@ -112,11 +112,14 @@ function parseLayout(value: unknown): SiteLayout {
   return layout;
 }
 
+/** Up to version 0.18, the main row of a curve of `figure16` had only the name of the curve. */
+const currentName = (name: string): string => name.replace(/^timeouts \d+-\d+ ms(?=,|$)/, "$&: to a new leader");
+
 /** A share of version 0.6.0 does not say how many trials it was taken from, so `plannedTrials` stand in. */
 function parseCase(one: unknown, plannedTrials: unknown): Recorded {
   const value = plainObject(one, "a case");
   const common = {
-    name: string(value, "name"),
+    name: currentName(string(value, "name")),
     unit: string(value, "unit"),
     better: betterOf(value.better),
     ...(value.place === undefined ? {} : { place: placeOf(value.place) }),

@@ -31,7 +31,14 @@ export interface SweepPlan {
   /** The last flag of `varied` changes fastest. */
   readonly combinations: readonly Combination[];
   /** The combinations that cannot be measured. */
-  readonly skipped: readonly { readonly setting: SettingValues; readonly reason: ObstacleText }[];
+  readonly skipped: readonly SkippedSetting[];
+}
+
+export interface SkippedSetting {
+  readonly setting: SettingValues;
+  readonly reason: ObstacleText;
+  /** True if a node accepts the setting, but the cluster could not keep a leader with it. */
+  readonly isLeaderless: boolean;
 }
 
 /** A combination with the texts that it was made from, and the reasons why it cannot be measured. */
@@ -65,11 +72,12 @@ export function sweepPlanOf(typed: ReadonlyMap<string, string>, sizes: readonly 
     for (const item of items) refuseUnusable(checked.filter(({ texts }) => texts.get(flag) === item));
 
   const combinations: Combination[] = [];
-  const skipped: SweepPlan["skipped"][number][] = [];
+  const skipped: SkippedSetting[] = [];
   for (const { combination, obstacles } of distinct(checked)) {
     const [obstacle] = obstacles;
+    const isLeaderless = !obstacles.some(({ type }) => type === "heartbeatTooSlow");
     if (obstacle === undefined) combinations.push(combination);
-    else skipped.push({ setting: valuesOfCombination(combination), reason: obstacleText(obstacle) });
+    else skipped.push({ setting: valuesOfCombination(combination), reason: obstacleText(obstacle), isLeaderless });
   }
   const differing = differingFlagsOf(combinations.map(valuesOfCombination));
   return { varied: differing.filter((flag) => (lists.get(flag)?.length ?? 0) > 1), combinations, skipped };

@@ -9,9 +9,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { performance as nodePerformance } from "node:perf_hooks";
 import timersPromises from "node:timers/promises";
-import { afterEach, beforeEach, vi } from "vitest";
+import { afterEach, beforeEach, expect, vi } from "vitest";
 import * as jobs from "../../bench/clusters/job-process.ts";
 import * as scratch from "../../bench/clusters/scratch.ts";
+import { benchTranslatorFor } from "../../bench/harness/messages.ts";
 import { BenchRecorder, type Recorded } from "../../bench/harness/record.ts";
 import { BENCH_PROCESSES } from "../../bench/registry.ts";
 import * as memory from "../../src/lab/cluster/memory.ts";
@@ -182,5 +183,7 @@ export async function measure(line: string) {
     }),
   );
   const cases = record.recorded;
+  // Users copy the name of a row from the English table into `--fail-if-worse`, which looks for it in the case's name.
+  for (const { name, label } of cases) expect(name).toContain(label?.(benchTranslatorFor("en")).row ?? "");
   return { bench, options, cases, figures: figuresOf(cases), progress, notes, tookMs: performance.now() - startedMs };
 }

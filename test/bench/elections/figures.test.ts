@@ -126,7 +126,7 @@ describe("`election`", () => {
 test("`figure16` shows the time without a leader and the share of split votes, beside the paper's figures", async () => {
   const { bench, cases, figures, progress } = await measure("figure16 --case 150-300 --trials 4");
   expect(figures).toEqual({
-    "timeouts 150-300 ms": "150 ms",
+    "timeouts 150-300 ms: to a new leader": "150 ms",
     "timeouts 150-300 ms: terms without a leader": "25 % of trials",
   });
   expect(progress).toEqual([0.25, 0.5, 0.75, 1]);

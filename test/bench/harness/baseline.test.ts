@@ -103,7 +103,7 @@ describe("--fail-if-worse", () => {
       1,
       "too few",
     ],
-    ["no row matches", "vote", rows(1), 1, "end with:\n  voting\n  puts"],
+    ["no row matches", "vote", rows(1), 1, "The rows are:\n  voting\n  puts"],
   ])("if %s, the check of %j ends as its last lines say", async (_, row, measure, expected, text) => {
     await writeBaseline({}, [], rows(1));
     const { code, out, err } = await check(row, measure);
@@ -133,6 +133,79 @@ describe("--fail-if-worse", () => {
   ])("a baseline of the release %s with --rtt %s gives the exit code %i", async (release, rtt, code) => {
     await writeBaseline({ release }, ["--rtt", rtt]);
     expect((await check("wait", waits(1), "--rtt", rtt)).code).toBe(code);
+  });
+
+  test.each<[string, string, string, Measure, number]>([
+    ["a time that is 50% longer", "voting", "60%", rows(1.5), 0],
+    ["a time that is 50% longer", "voting", "50%", rows(1.5), 1],
+    ["a time that is 50% longer", "voting", "0%", rows(1.5), 1],
+    ["a time that is four times as long", "voting", "６０％", rows(4), 1],
+    ["a rate that has fallen by 20%", "puts", "20.5%", rows(1, 80), 0],
+    ["a rate that has fallen by 20%", "puts", "20%", rows(1, 80), 1],
+    ["a row with too few samples", "voting", "1000%", (record) => record.spread("crash: voting", "ms").add(11), 1],
+  ])(
+    "for %s, the check of %j with --tolerance %s has the right exit code",
+    async (_, row, tolerance, measure, code) => {
+      await writeBaseline({}, [], rows(1));
+      expect((await check(row, measure, "--tolerance", tolerance)).code).toBe(code);
+    },
+  );
+
+  test("no tolerance covers a count that was 0", async () => {
+    await writeBaseline({}, [], (record) => record.count("changes", "changes", 0, {}));
+    const oneChange: Measure = (record) => record.count("changes", "changes", 1, {});
+    expect((await check("changes", oneChange, "--tolerance", "1000%")).code).toBe(1);
+  });
+
+  test.each(["30", "0.3", "-5%", "1001%", "30%%"])("--tolerance=%s is refused", async (tolerance) => {
+    const { code, err } = await check("wait", waits(1), `--tolerance=${tolerance}`);
+    expect([code, err]).toEqual([2, expect.stringContaining("such as 30%")]);
+  });
+
+  test("--tolerance is refused without a row to check", async () => {
+    const { code, err } = await bench(["--against", file, "--tolerance", "30%"]);
+    expect([code, err]).toEqual([2, expect.stringContaining("add --fail-if-worse")]);
+  });
+
+  test.each([
+    ["a row is worse", "wait", waits(4)],
+    ["no row matches", "other", waits(1)],
+  ])("a run that fails because %s leaves its baseline alone, and writes beside it", async (_, row, measure) => {
+    await writeBaseline();
+    const baseline = readFileSync(file, "utf8");
+    const { code, err } = await check(row, measure, "--out", `${folder}/.`);
+    expect([code, readFileSync(file, "utf8")]).toEqual([1, baseline]);
+    expect(err).toContain("named failover-failed");
+    expect(JSON.parse(readFileSync(join(folder, "failover-failed.json"), "utf8")).cases).toHaveLength(1);
+  });
+
+  test("a run that passes replaces its baseline", async () => {
+    await writeBaseline();
+    expect((await check("wait", waits(0.5), "--out", folder)).code).toBe(0);
+    expect(JSON.parse(readFileSync(file, "utf8")).cases[0].max).toBe(6.5);
+  });
+
+  test("a sweep fails if one of its combinations cannot keep a leader, and leaves its baseline alone", async () => {
+    const sweep = ["--trials", "1", "--election-timeout", "150,1000", "--rtt", "1,400"];
+    await writeBaseline({}, sweep);
+    const baseline = readFileSync(file, "utf8");
+    const { code, err } = await check("wait", waits(1), ...sweep, "--out", folder);
+    expect([code, readFileSync(file, "utf8")]).toEqual([1, baseline]);
+    expect(err).toMatch(/--election-timeout 150-300 .*--rtt 400.*: cannot keep a leader/);
+    expect(err).not.toContain("cannot be compared");
+    expect((await bench([...sweep, "--against", file])).code).toBe(0);
+  });
+
+  test("a sweep passes although its lists cross in a setting that a node would refuse", async () => {
+    const sweep = ["--trials", "1", "--election-timeout", "150,1000", "--heartbeat", "30,200"];
+    await writeBaseline({}, sweep);
+    const { code, out } = await check("wait", waits(1), ...sweep);
+    expect([code, out]).toEqual([0, expect.stringContaining("Skipped 1 setting")]);
+  });
+
+  test.each(["", ", 5 nodes"])("finds the main row of figure16 in a baseline of 0.18.0 (%j)", async (size) => {
+    await writeBaseline({}, [], waits(1, `timeouts 150-300 ms${size}`));
+    expect((await check("to a new leader", waits(1, `timeouts 150-300 ms: to a new leader${size}`))).code).toBe(0);
   });
 
   test("is refused without --against", async () => {
