@@ -53,6 +53,8 @@ export const TIMING_EN = {
   "sites.watchedWhole":
     "Each setting is first watched with the leader in {leader}, for half of the time. That puts the leader farthest from a majority.",
   "sites.critical": "Warning: the loss of {site} would leave no majority, whatever the timeouts.",
+  estimate: "This takes about {span} on an idle host.",
+  timeLeft: "{span}, about {left} left",
   simulating: "Simulated {done} of at most {count} settings",
   checking: "Checking on worker threads",
   simulated:
@@ -105,7 +107,7 @@ export const TIMING_EN = {
     "None of the candidate settings works for lead(), run() or isLeader() on this network. Try a longer --election-timeout.",
   "use.all": "Recommended, both for clients and for programs that use a node's lead(), run() or isLeader():",
   "use.clients": "Recommended for a cluster that only serves clients (keys, locks, elections, schedules, shards):",
-  "use.lease": "Recommended for programs that use a node's lead(), run() or isLeader(), and safe for clients too:",
+  "use.clientsToo": "For clients only (simulated; the lease lapses): {flags}",
   recommended: "For startNode:\n  {options}\nFor graft node:\n  {flags}",
   exampleMeasure: "for the delays of a running cluster",
   "help.measure": "read --rtt, --sync, --pause and --nodes from a running cluster, unless you pass them",

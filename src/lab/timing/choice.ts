@@ -5,6 +5,7 @@ import type { DurationRange } from "../../lib/platform/duration.ts";
 import { DEFAULT_TIMING } from "../../lib/raft/core/types.ts";
 import { type TimingConditions, type TimingSetting, usedHeartbeatMs } from "./conditions.ts";
 import type { TimingResult } from "./measure.ts";
+import { hardestQuorumRttMs } from "./site-plan.ts";
 
 const { earlyStartStepMs: _, ...DEFAULTS } = DEFAULT_TIMING;
 export const DEFAULT_SETTING: TimingSetting = { ...DEFAULTS, leaseMs: defaultLeaseMs(DEFAULTS.electionTimeoutMinMs) };
@@ -23,12 +24,21 @@ const TOO_SHORT_MS_MIN = 50;
 /** Shorter heartbeats take long to simulate, and real timers do not keep them. */
 const SHORT_HEARTBEAT_MS_MIN = 10;
 
-/** Returns a timeout that is too short, to show what that costs, and then those from the longest silence on. */
-export function timeoutsToTry({ rttMs, jitterMs, syncMs, pauseMs }: TimingConditions): DurationRange[] {
-  const silenceMs = Math.max(rttMs + 2 * jitterMs + pauseMs, syncMs);
+/** Returns for how long a working node may leave another without an answer. */
+export const silenceMsOf = ({ rttMs, jitterMs, syncMs, pauseMs }: TimingConditions): number =>
+  Math.max(rttMs + 2 * jitterMs + pauseMs, syncMs);
+
+/**
+ * Returns a timeout that is too short, to show what that costs, and then those from the longest silence on. A timeout
+ * below the round trip to a majority is left out, because it would show nothing.
+ */
+export function timeoutsToTry(conditions: TimingConditions): DurationRange[] {
+  const { layout, rttMs } = conditions;
+  const majorityRttMs = layout === undefined ? rttMs : hardestQuorumRttMs(layout);
+  const silenceMs = silenceMsOf(conditions);
   const tooShortMs = TIMEOUTS_MS.findLast((ms) => ms <= silenceMs / 2) ?? TOO_SHORT_MS_MIN;
   const longEnough = TIMEOUTS_MS.filter((ms) => ms >= silenceMs).slice(0, TIMEOUTS_TRIED);
-  return [tooShortMs, ...longEnough].map((minMs) => ({ minMs, maxMs: 2 * minMs }));
+  return [tooShortMs, ...longEnough].filter((ms) => ms >= majorityRttMs).map((minMs) => ({ minMs, maxMs: 2 * minMs }));
 }
 
 /** The default lease already makes the leader send five heartbeats in one timeout. */
@@ -80,11 +90,14 @@ export function recommendForClients(results: readonly TimingResult[]): TimingRes
 
 /**
  * Measures the settings that can be recommended: for each use, the best ones first, until one is good enough. No later
- * one could win. Those of `always` are measured in any case. No setting is measured twice.
+ * one could win. Those of `always` are measured for both uses in any case.
+ *
+ * Those of `compared` are only shown, so their measurement ends once their lease has lapsed. Only such a setting can be
+ * measured twice, which happens if it then turns out to be a candidate for clients.
  */
 export async function searchSettings(
   settings: readonly TimingSetting[],
-  always: readonly TimingSetting[],
+  { always, compared }: Readonly<Record<"always" | "compared", readonly TimingSetting[]>>,
   measure: (setting: TimingSetting, isForClients: boolean) => Promise<TimingResult>,
 ): Promise<void> {
   const begun: { readonly setting: TimingSetting; readonly result: Promise<TimingResult> }[] = [];
@@ -93,9 +106,15 @@ export async function searchSettings(
     begun.push({ setting, result });
     return result;
   };
+  const suitsClients = async (setting: TimingSetting): Promise<boolean | null> =>
+    (await resultOf(setting, true)).isStableForClients ?? (await measure(setting, true)).isStableForClients;
   const search = async (): Promise<void> => {
-    for (const setting of settings.toSorted(forClients)) if ((await resultOf(setting, true)).isStableForClients) break;
+    for (const setting of settings.toSorted(forClients)) if (await suitsClients(setting)) break;
     for (const setting of settings.toSorted(forLease)) if ((await resultOf(setting, false)).isStable) break;
   };
-  await Promise.all([...always.map((setting) => resultOf(setting, true)), search()]);
+  await Promise.all([
+    ...always.map((setting) => resultOf(setting, true)),
+    ...compared.map((setting) => resultOf(setting, false)),
+    search(),
+  ]);
 }

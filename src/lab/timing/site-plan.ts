@@ -62,3 +62,9 @@ export function hardestStateOf(layout: SiteLayout): SiteState | null {
   const [hardest = null] = states.toSorted((a, b) => rttMsOf(b) - rttMsOf(a) || sizeOf(b) - sizeOf(a));
   return hardest === states[0] ? null : hardest;
 }
+
+/** Returns the round trip from the leader to a majority in the hardest state. */
+export function hardestQuorumRttMs(layout: SiteLayout): number {
+  const { lost, leader } = hardestStateOf(layout) ?? { lost: null, leader: leaderSiteOf(layout) };
+  return quorumRttMs(layout, leader, lost);
+}

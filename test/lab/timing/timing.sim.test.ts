@@ -116,7 +116,7 @@ test("the search for the best timeout setting skips needlessly long timeouts, ye
       return { ...base, setting: one, isStableForClients: grade > 0, isStable: grade > 1 };
     });
     const found: (typeof base)[] = [];
-    await searchSettings(settings, [], async (one, isForClients) => {
+    await searchSettings(settings, { always: [], compared: [] }, async (one, isForClients) => {
       const result = all[settings.indexOf(one)];
       found.push(isForClients || result.isStable ? result : { ...result, isStableForClients: null });
       return found[found.length - 1];
@@ -128,4 +128,18 @@ test("the search for the best timeout setting skips needlessly long timeouts, ye
     const longestMs = Math.max(...found.map((one) => one.setting.electionTimeoutMinMs));
     expect(longestMs).toBe(best?.setting.electionTimeoutMinMs ?? 750);
   }
+});
+
+test.each([
+  ["a shorter timeout suits clients", [300, 500], [false]],
+  ["it is the first candidate for clients", [500], [false, true]],
+])("a setting that is only compared is watched in full only if it may win: %s", async (_, timeoutsMs, expected) => {
+  const settings = timeoutsMs.map((ms) => ({ ...setting, electionTimeoutMinMs: ms }));
+  const compared = settings.slice(-1);
+  const uses: boolean[] = [];
+  await searchSettings(settings, { always: [], compared }, async (one, isForClients) => {
+    if (compared.includes(one)) uses.push(isForClients);
+    return { setting: one, isStable: false, isStableForClients: isForClients || null } as never;
+  });
+  expect(uses).toEqual(expected);
 });

@@ -19,6 +19,7 @@ import {
 } from "../../../lab/timing/choice.ts";
 import type { ClusterDelays, DelayName } from "../../../lab/timing/cluster-delays.ts";
 import type { TimingSetting } from "../../../lab/timing/conditions.ts";
+import { comparisonMs, finishedMs, likelySetting, liveCheckMs, searchMs } from "../../../lab/timing/estimate.ts";
 import type { TimingResult } from "../../../lab/timing/measure.ts";
 import type { TimingTask } from "../../../lab/timing/measured-cluster.ts";
 import { criticalSitesOf } from "../../../lab/timing/site-plan.ts";
@@ -84,6 +85,9 @@ interface SweepRun extends CommandRun {
   /** Prints without wrapping, so that paths and commands can be copied. */
   readonly printVerbatim: (text: string) => void;
 }
+
+/** Before this share of the simulations is done, the start of the threads would distort the time that is left. */
+const ESTIMATE_FROM_SHARE = 0.1;
 
 const OUT_FILES = { json: "timing.json", svg: "timing.svg" };
 
@@ -203,6 +207,23 @@ async function measuredSweep(run: CommandRun, sweep: Sweep, target: ClusterTarge
 const including = (settings: readonly TimingSetting[], one: TimingSetting | null): readonly TimingSetting[] =>
   one === null || settings.some((setting) => isSameSetting(setting, one)) ? settings : [...settings, one];
 
+/** Values that the user has listed are there to be compared, so none of them is skipped or cut short. */
+const hasLists = ({ given }: Sweep): boolean =>
+  ["election-timeout", "heartbeat", "lease"].some((name) => given.has(name));
+
+const simulationsMs = (sweep: Sweep, threads: number): number =>
+  hasLists(sweep)
+    ? comparisonMs(including(sweep.settings, DEFAULT_SETTING), sweep.simulated, threads)
+    : searchMs(sweep.settings, sweep.simulated);
+
+/** The estimate is rough, so it is rounded up to ten seconds. */
+function estimateMs(sweep: Sweep): number {
+  const { settings, simulated, live, threads, given } = sweep;
+  const checked = likelySetting(settings, simulated, given.has("clients-only")) ?? DEFAULT_SETTING;
+  const ms = simulationsMs(sweep, threads) + liveCheckMs(checked, { ...simulated, ...live });
+  return 10_000 * Math.ceil(ms / 10_000);
+}
+
 async function runSweep(run: SweepRun, sweep: Sweep): Promise<number> {
   const translate = timingTranslator(run.language);
   const { nodes, conditions, durationMs } = sweep.simulated;
@@ -211,6 +232,7 @@ async function runSweep(run: SweepRun, sweep: Sweep): Promise<number> {
   run.print(translate("conditions", { ...conditions, nodes, loss, every }));
   const { layout } = conditions;
   if (layout !== undefined) run.print(sitePlanLines(translate, layout).join("\n"));
+  run.print(translate("estimate", { span: formatSpan(estimateMs(sweep), run.language) }));
   // The default setting is always shown, but competes only if it is among those to try.
   const all = await simulateAll(run, sweep);
   const results = all.filter(({ setting }) => sweep.settings.some((one) => isSameSetting(one, setting)));
@@ -266,21 +288,23 @@ async function runSweep(run: SweepRun, sweep: Sweep): Promise<number> {
 }
 
 /** After an interruption, it returns the results so far. */
-async function simulateAll(
-  { language, signal, progress }: SweepRun,
-  { settings, simulated, threads, given, measured }: Sweep,
-): Promise<TimingResult[]> {
-  // Values that the user has listed are there to be compared, so none of them is skipped or cut short.
-  const isListed = ["election-timeout", "heartbeat", "lease"].some((name) => given.has(name));
-  const always = including(including(isListed ? settings : [], DEFAULT_SETTING), measured?.setting ?? null);
+async function simulateAll({ language, signal, progress }: SweepRun, sweep: Sweep): Promise<TimingResult[]> {
+  const { settings, simulated, threads, measured } = sweep;
+  const isListed = hasLists(sweep);
+  const always = including(isListed ? settings : [], measured?.setting ?? null);
   const all = including(settings, DEFAULT_SETTING);
   const { simulationPool } = await import("../../../lab/simulator/search/pool.ts");
-  const pool = simulationPool<TimingTask, TimingResult>(Math.min(threads, always.length + 1));
-  const results: TimingResult[] = [];
+  const pool = simulationPool<TimingTask, TimingResult>(Math.min(threads, always.length + 2));
+  let results: TimingResult[] = [];
   const beganMs = performance.now();
+  // Hosts differ widely, so the time that is left follows from the speed so far.
+  let expectedMs = 0;
   const show = (): void => {
     const label = timingText("simulating", { done: results.length, count: all.length })(language);
-    progress.showText(label, formatSpan(performance.now() - beganMs, language));
+    const passedMs = performance.now() - beganMs;
+    const span = formatSpan(passedMs, language);
+    const left = formatSpan(Math.max(0, expectedMs - passedMs), language);
+    progress.showText(label, expectedMs > passedMs ? timingText("timeLeft", { span, left })(language) : span);
   };
   const timer = setInterval(show, 200);
   const simulate = async (setting: TimingSetting, isForClients: boolean): Promise<TimingResult> => {
@@ -288,11 +312,14 @@ async function simulateAll(
       { ...simulated, setting, isForClients, isInFull: isListed },
       { name: "simulateTiming" },
     );
-    results.push(result);
+    results = [...results.filter((earlier) => !isSameSetting(earlier.setting, setting)), result];
+    const share = finishedMs(results, simulated) / simulationsMs(sweep, 1);
+    if (share >= ESTIMATE_FROM_SHARE) expectedMs = (performance.now() - beganMs) / share;
     return result;
   };
   try {
-    await Promise.race([searchSettings(settings, always, simulate), signal.aborted || once(signal, "abort")]);
+    const search = searchSettings(settings, { always, compared: [DEFAULT_SETTING] }, simulate);
+    await Promise.race([search, signal.aborted || once(signal, "abort")]);
     return all.flatMap((setting) => results.find((one) => isSameSetting(one.setting, setting)) ?? []);
   } finally {
     clearInterval(timer);

@@ -184,7 +184,10 @@ export function crashCommandOf(
   return result === null ? command : `${command} ${timingFlagsOf(result.setting)}`;
 }
 
-/** Returns the wrapped paragraphs that end the report. Its last line holds the flags of `recommended`. */
+/**
+ * Returns the wrapped paragraphs that end the report. They give one recommendation, which ends with its flags. A
+ * shorter setting for clients gets one line below it.
+ */
 export function adviceLines(translate: TimingTranslate, highlights: Highlights, network: Network): string[] {
   const { recommended, recommendedForClients: forClients, current } = highlights;
   if (forClients === null) return [wrapReport(translate("none"))];
@@ -194,13 +197,15 @@ export function adviceLines(translate: TimingTranslate, highlights: Highlights, 
       ...now,
       adviceOn(translate, translate(forClients.isStable ? "use.all" : "use.clients"), forClients, network),
     ];
+  if (recommended !== null) {
+    const shorter = translate("use.clientsToo", { flags: timingFlagsOf(forClients.setting) });
+    return [...now, `${adviceOn(translate, translate("use.all"), recommended, network)}\n${shorter}`];
+  }
   const check = `${wrapReport(translate("simulatedOnly"))}\n  ${checkCommandOf(network, forClients.setting)}`;
   return [
     ...now,
+    wrapReport(translate("none.lease")),
     `${adviceOn(translate, translate("use.clients"), forClients, network)}\n${check}`,
-    recommended === null
-      ? wrapReport(translate("none.lease"))
-      : adviceOn(translate, translate("use.lease"), recommended, network),
   ];
 }
 

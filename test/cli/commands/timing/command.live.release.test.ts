@@ -27,7 +27,9 @@ test(
     onTestFinished(() => rm(out, { recursive: true }));
     const sweep = "--rtt 100ms --election-timeout 150,1s --heartbeat 50 --live-duration 1s --live-trials 1";
     const { code, stdout } = await run(`dist/graft.js timing ${SMALL} ${sweep} --lang en --out`, out);
-    expect(stdout).toMatch(/Rule: .* --election-timeout 1000ms-2000ms --heartbeat 50ms\n$/s);
+    expect(stdout).toMatch(
+      /Rule: .* --election-timeout 1000ms-2000ms --heartbeat 50ms\nFor clients only [^\n]*150ms-300ms[^\n]*\n$/s,
+    );
     const { results, live } = JSON.parse(await readFile(join(out, "timing.json"), "utf8"));
     expect(results).toMatchObject([{ isStable: false }, { isStable: true }]);
     expect(live.crash.p50).toBeGreaterThanOrEqual(150);
@@ -45,16 +47,14 @@ test(
 );
 
 test.each(["en", "zh"])(
-  "on a slow network, graft timing recommends two settings: one that serves clients, and a slower one for a stable leader lease (%s)",
+  "on a slow network, graft timing recommends a setting with a stable leader lease, and adds one line for clients (%s)",
   SLOW,
   async (language) => {
     const { code, stdout } = await run(`dist/graft.js timing ${SMALL} --rtt 400ms --live-trials 0 --lang ${language}`);
-    const [forClients, forLease] = stdout.split("\n\n").slice(-2);
+    const advice = stdout.split("\n\n").at(-1);
     expect(code).toBe(0);
-    expect(forClients).toMatch(
-      /7\.5 s.*%.*\n {2}--election-timeout 750ms-1500ms --heartbeat 150ms\n.*(only simulated|只经过模拟)/s,
-    );
-    expect(forLease).toMatch(/isLeader.*10\.0 s.*\n {2}--election-timeout 1000ms-2000ms --heartbeat 100ms\n$/s);
+    expect(advice).toMatch(/isLeader.*10\.0 s.*\n {2}--election-timeout 1000ms-2000ms --heartbeat 100ms\n[^\n]*\n$/s);
+    expect(advice).toMatch(/(simulated|仅经模拟).*--election-timeout 750ms-1500ms --heartbeat 150ms\n$/);
     expect(
       Math.max(
         ...stdout

@@ -78,17 +78,39 @@ test.each([
   ["the progress of the live check", "Checking on worker threads 25%"],
   ["the time of the live check", "watched for 15.0 s:"],
   ["the live check", " 2000-4000 250 1200 130/260 2400/4800 3 0 in 15.0 s 100% 0 - "],
-  ["the failover of the advice", "A frozen leader is replaced in about 1200 ms."],
+  ["the failover of the advice", "A frozen leader is replaced in about 2400 ms."],
   ["the clients' defaults", "keeps its locks for up to 20.0 s, and a call fails after 20.0 s."],
   ["the clients' TTL", "Give ttlMs: 20000 to those"],
-  ["the capped heartbeat of the advice", "Heartbeats are sent every 200 ms"],
-  ["the lease of the advice", "holds its lease 87.5% of the time"],
+  ["its own duration", "This takes about 1 m 20 s on an idle host. "],
   ["the options", "electionTimeoutMinMs: 2000, electionTimeoutMaxMs: 4000, heartbeatMs: 250 }, leaseMs: 1200 }"],
   ["the flags", "For graft node: --election-timeout 2000ms-4000ms --heartbeat 250ms"],
-  ["the command that checks", `graft timing --clients-only ${FLAGS} --election-timeout 1000ms-2000ms`],
   ["the command that measures a crash", `--case crash-503-idle ${FLAGS} --election-timeout 2000ms-4000ms`],
 ])("the report of graft timing shows the figures of %s", async (_, expected) => {
   expect(await timing(SWEEP)).toContain(expected);
+});
+
+test("the report ends with the flags of one recommendation, and one line for clients", async () => {
+  const [, advice] = (await timing(SWEEP)).split("Recommended");
+  expect(advice.slice(advice.indexOf("--election-timeout"))).toBe(
+    "--election-timeout 2000ms-4000ms --heartbeat 250ms " +
+      "For clients only (simulated; the lease lapses): --election-timeout 1000ms-2000ms --heartbeat 250ms ",
+  );
+});
+
+test.each([
+  ["the failover", "A frozen leader is replaced in about 1200 ms."],
+  ["the capped heartbeat", "Heartbeats are sent every 200 ms"],
+  ["the lease", "holds its lease 87.5% of the time"],
+  ["the command that checks", `graft timing --clients-only ${FLAGS} --election-timeout 1000ms-2000ms`],
+])("if a setting suits only clients and none suits both uses, the advice shows %s", async (_, expected) => {
+  expect(await timing(SWEEP.replace("1s,2s", "1s"))).toContain(expected);
+});
+
+test("the estimate of the time follows the simulated time and the live check", async () => {
+  const estimate = async (flags: string) => /This takes about (.*?) on/.exec(await timing(flags))?.[1];
+  expect(await estimate("--live-trials 0")).toBe("30.0 s");
+  expect(await estimate("--live-trials 0 --duration 24h")).toMatch(/^\d+ m /);
+  expect(await estimate("--live-duration 2h")).toMatch(/^2 h /);
 });
 
 test.each([
@@ -109,12 +131,15 @@ test.each([
   ["the first write after that loss", "100% 0 16 ├ from the site loss to the first write, p50/max: 4000/8000 └"],
   ["the advice on that write", "A client in us has its first write acknowledged about 4000 ms after that loss."],
   ["the advice", "After the loss of eu, another site leads in about 3000 ms."],
-  ["the command that checks", `graft timing --clients-only ${SITES} --jitter 0ms`],
   ["the command for a real nats-server", "--case crash-503-idle --nodes 5 --rtt 240ms --jitter 0ms"],
 ])("with sites, the report of graft timing shows %s", async (_, expected) => {
   const text = await timing(`${SITES} --election-timeout 1s,2s --heartbeat 250 --duration 2m`);
   expect(text).toContain(expected);
   expect(text).not.toContain("no majority");
+});
+
+test("with sites, the command that checks a setting for clients names the sites", async () => {
+  expect(await timing(`${SITES} --election-timeout 1s`)).toContain(`graft timing --clients-only ${SITES} --jitter 0ms`);
 });
 
 test("graft timing names a site whose loss would leave no majority, in its advice and in its JSON", async () => {
@@ -137,6 +162,20 @@ test("while graft timing simulates, it shows the finished settings and the time 
   expect(text.match(/Simulated \d of at most \d settings [\d.]+ m?s/g).at(-1)).toBe(
     "Simulated 0 of at most 1 settings 1.4 s",
   );
+});
+
+test("once a part of the settings is simulated, graft timing shows the time that is left at that speed", async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  let previous = Promise.resolve();
+  const run = async (task) => {
+    previous = previous.then(async () => void (await vi.advanceTimersByTimeAsync(20_000)));
+    await previous;
+    return resultOf(task);
+  };
+  vi.mocked(pools.simulationPool).mockReturnValue({ run, destroy: async () => undefined } as never);
+  const text = await timing("--election-timeout 500,1s,2s --heartbeat 100 --trials 3");
+  expect(text).toContain("Simulated 1 of at most 3 settings 30.0 s, about 30.0 s left");
 });
 
 test("the chart of graft timing has bars in proportion to their figures, and the JSON has the results", async () => {
