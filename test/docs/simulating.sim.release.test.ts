@@ -39,7 +39,7 @@ describe("the example tests of the simulation guide", () => {
       expect(shapeOf(stdout)).toContain(shapeOf(line));
   });
 
-  test.each(["safe-pay.test.mjs", "report.test.mjs"])("%s passes", async (name) => {
+  test.each(["safe-pay.test.mjs", "report.test.mjs", "orders.test.mjs"])("%s passes", async (name) => {
     expect(await run(blockWith(`// ${name}`))).toMatchObject({
       status: 0,
       stdout: expect.stringContaining("# pass 1"),

@@ -9,12 +9,13 @@ import type { TracedCall } from "../../../lib/client/monitor/call-tracer.ts";
 import { CALL_TIMEOUT_MS, type ProposalClient } from "../../../lib/client/session/session-client.ts";
 import type { ClaimRequest } from "../../../lib/client/values/claim-request.ts";
 import type { Logger } from "../../../lib/raft/ports/log.ts";
+import { type CallKind, decodeCall } from "../../../lib/store/machine/format.ts";
 import type { SimulatedLink } from "../environment/link.ts";
 import type { SimulatedProcess } from "../environment/process.ts";
 import { errorNameOf, errorTextOf } from "./blame.ts";
 import { WRITE_STEP } from "./moments.ts";
 import type { RunRecord } from "./record.ts";
-import { scopeOf } from "./sandbox.ts";
+import { currentOwner, scopeOf } from "./sandbox.ts";
 import { type CallOutcome, claimLabel, inspectedText, type StoryEvent } from "./story.ts";
 import { ALL_LOCKS, rowOfWork, type WorkName, workIdOf, workUnder } from "./tally.ts";
 
@@ -31,6 +32,11 @@ type ReplicaClientOptions = Pick<
   GraftOverDeps,
   "name" | "ttlMs" | "callTimeoutMs" | "releaseOnDisconnect" | "maxRuns" | "logger"
 >;
+
+type CallText = Pick<StoryEvent, "text" | "digest">;
+
+/** This leaves room in a line of the story for the error of the call. */
+const INPUT_LENGTH_MAX = 120;
 
 const WRITE = /^(machine\.command|kv\.(json\.)?(put|delete|compareAnd|transact|increment|update))/;
 const READ = /^(machine\.query|kv\.(json\.)?(get|list|count))/;
@@ -64,6 +70,9 @@ export class ReplicaClients {
   readonly #owner: ClientOwner;
   readonly #record: RunRecord;
   readonly #writeEvents = new WeakMap<TracedCall, StoryEvent | null>();
+  readonly #machineCalls = new WeakMap<TracedCall, CallText>();
+  /** A call of the state machine that has begun, and is about to send its request. */
+  #sending: TracedCall | null = null;
   #pendingWrites = 0;
 
   constructor(owner: ClientOwner, record: RunRecord) {
@@ -99,6 +108,8 @@ export class ReplicaClients {
 
   onCall(call: TracedCall, hasEnded: boolean): void {
     const { operation, target = "", result, error } = call;
+    const isOfMachine = operation === "machine.command" || operation === "machine.query";
+    this.#sending = isOfMachine && !hasEnded ? call : null;
     // The setup has no client, so a call in it comes from a replica's listener. An idle replica calls `close` too.
     const isOfReplica = this.#owner.isReplica || this.#owner.name === "setup";
     if (isOfReplica && !hasEnded && operation !== "close") this.#record.tally.calls += 1;
@@ -108,13 +119,31 @@ export class ReplicaClients {
     if (operation === "locks.acquire" && result) this.acquiredTokens.add(Object(result).fencingToken);
     const isWrite = WRITE.test(operation);
     if (!(isWrite || (hasEnded && READ.test(operation))) || String(target).startsWith(JOBS_PREFIX)) return;
-    const text = `${operation} ${target}`.trim();
-    if (!hasEnded) this.#writeEvents.set(call, this.#owner.tell("calls", { text }));
-    else if (error !== undefined) this.#owner.tell("callFails", { text: `${text}: ${errorNameOf(error)}` });
-    else if (isWrite) this.#tellResult(call);
+    const told = this.#machineCalls.get(call) ?? { text: `${operation} ${target}`.trim() };
+    if (!hasEnded && !isOfMachine) this.#writeEvents.set(call, this.#owner.tell("calls", told));
+    if (error !== undefined) this.#owner.tell("callFails", { ...told, text: `${told.text}: ${errorNameOf(error)}` });
+    else if (hasEnded && isWrite) this.#tellResult(call);
     if (hasCode(error, "UNCERTAIN")) this.#record.tally.uncertainWrites += 1;
     if (isWrite) this.#pendingWrites += hasEnded ? -1 : 1;
     if (hasEnded) this.#owner.reach(`has the answer to ${operation}`);
+  }
+
+  /**
+   * A traced call does not carry its input, because subscribers may record it. A call sends its request at once,
+   * though, so the input is read from there.
+   */
+  onMachineRequest(kind: CallKind, request: Uint8Array): void {
+    const call = this.#sending;
+    if (call === null) return;
+    const decoded = decodeCall(kind, request);
+    if ("problem" in decoded || decoded.name !== call.target) return;
+    this.#sending = null;
+    const { name, input } = decoded;
+    const whole = input === undefined ? "" : inspectedText(input);
+    const shown = whole.length > INPUT_LENGTH_MAX ? `${whole.slice(0, INPUT_LENGTH_MAX)}…` : whole;
+    const told = { text: `${call.operation} ${name}(${shown})`, digest: this.#record.digestOf(input) };
+    this.#machineCalls.set(call, told);
+    if (kind === "command") this.#writeEvents.set(call, this.#owner.tell("calls", told));
   }
 
   #onHandledError(error: unknown): void {
@@ -143,8 +172,14 @@ export class ReplicaClients {
     return {
       namespace: client.namespace,
       execute: (...args) => writer().execute(...args),
-      submit: (...args) => writer().submit(...args),
-      query: (...args) => client.query(...args),
+      submit: (proposal, target, signal) => {
+        if (target === "machine") currentOwner()?.onMachineRequest("command", proposal.command);
+        return writer().submit(proposal, target, signal);
+      },
+      query: (query, ...rest) => {
+        currentOwner()?.onMachineRequest("query", query);
+        return client.query(query, ...rest);
+      },
       queryStore: (...args) => client.queryStore(...args),
     };
   }

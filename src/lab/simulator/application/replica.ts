@@ -1,9 +1,11 @@
 /** One process of a user's application, from its start to its end. */
+
 import { format } from "node:util";
 import type { Graft, GraftOverDeps } from "../../../lib/client/graft.ts";
 import type { TracedCall } from "../../../lib/client/monitor/call-tracer.ts";
 import { neverSettled } from "../../../lib/client/simulation-seam.ts";
 import type { Clock } from "../../../lib/raft/ports/clock.ts";
+import type { CallKind } from "../../../lib/store/machine/format.ts";
 import { SimulatedProcess } from "../environment/process.ts";
 import { errorNameOf, isInterruption, mayBeGivingUp } from "./blame.ts";
 import type { RequestChain } from "./deadlocks.ts";
@@ -197,6 +199,10 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner, Clien
 
   onCall(call: TracedCall, hasEnded: boolean): void {
     this.clients.onCall(call, hasEnded);
+  }
+
+  onMachineRequest(kind: CallKind, request: Uint8Array): void {
+    this.clients.onMachineRequest(kind, request);
   }
 
   #noteRunningWork(): void {

@@ -10,6 +10,7 @@ import { channel } from "node:diagnostics_channel";
 import { runInThisContext } from "node:vm";
 import type { TracedCall } from "../../../lib/client/monitor/call-tracer.ts";
 import { registerSimulator, type SimulatedCaller } from "../../../lib/client/simulation-seam.ts";
+import type { CallKind } from "../../../lib/store/machine/format.ts";
 import type { EventLoop } from "../environment/event-loop.ts";
 import { pendingPart, type RequestChain } from "./deadlocks.ts";
 import { checkTimerFields } from "./timer-fields.ts";
@@ -23,6 +24,8 @@ export interface CodeOwner extends VirtualProcess, SimulatedCaller {
   onResume(): void;
   onTimer(delayMs: number): void;
   onCall(call: TracedCall, hasEnded: boolean): void;
+  /** Called when the owner sends a request to the state machine, through the client of any process. */
+  onMachineRequest(kind: CallKind, request: Uint8Array): void;
   onError(error: unknown): void;
   onEscape(reason: "realIo" | "endlessLoop"): void;
 }

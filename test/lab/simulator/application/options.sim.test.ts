@@ -88,6 +88,38 @@ test("the replicas' clients get the option client, and their commands reach stat
   expect(errors.size).toBeGreaterThan(0);
 });
 
+test("the story shows the input of a typed command or query, and joins only calls with equal inputs", async () => {
+  const refuse = () => {
+    throw new Error("no");
+  };
+  const stateMachine = defineMachine({
+    initial: () => ({}),
+    commands: { place: () => undefined, refuse },
+    queries: { refuse },
+  });
+  const deep = (id: number) => ({ order: { item: { id } } });
+  const create = () => ({
+    async replica({ graft }) {
+      const { commands, queries } = graft.machine();
+      for (const input of ["a", "b", "b", deep(1), deep(2), undefined]) await commands.place(input);
+      await commands.refuse("x".repeat(500)).catch(() => undefined);
+      await queries.refuse(7).catch(() => undefined);
+    },
+    check: () => false,
+  });
+  const options = { seeds: 1, replicas: 1, forMs: 0, calmMs: 2000, stateMachine };
+  const message = await simulate(create, options).then(String, (error) => error.message);
+  expect(message.match(/place\(.*/g)).toEqual([
+    "place('a')",
+    expect.stringMatching(/^place\('b'\).*2 times/),
+    "place({ order: { item: [Object] } })",
+    "place({ order: { item: [Object] } })",
+    "place()",
+  ]);
+  expect(message).toMatch(/machine\.command refuse\('x+…\): MACHINE_REJECTED/);
+  expect(message).toContain("machine.query refuse(7): MACHINE_REJECTED");
+});
+
 test("a search that its signal ends rejects with the signal's reason", async () => {
   const ending = new AbortController();
   const create: CreateApplication = () => ({ replica: () => undefined, check: () => ending.abort("enough") });
