@@ -4,33 +4,33 @@
  */
 import { type MessagePort, workerData } from "node:worker_threads";
 import type {
+  BrokerLinkFaults,
+  BrokerLinkMessage,
   BrokerMessage,
   BrokerRequest,
   BrokerWorkerData,
-  LineFaults,
-  LineMessage,
 } from "../src/lab/broker/protocol.ts";
 import { type Broker, startBroker } from "../src/lab/broker/server.ts";
 import { FreezeCell } from "../src/lab/cluster/freeze-cell.ts";
 import { isGraftError } from "../src/lib/errors.ts";
 
-function serveLines(broker: Broker, first: LineFaults, port: MessagePort): void {
-  const emit = (message: LineMessage): void => port.postMessage(message);
+function serveLinks(broker: Broker, first: BrokerLinkFaults, port: MessagePort): void {
+  const emit = (message: BrokerLinkMessage): void => port.postMessage(message);
   broker.setFaults(first);
   broker.onName = (name) => emit({ type: "connected", name });
-  broker.onBroken = (line) => emit({ type: "broken", line });
-  port.on("message", (faults: LineFaults) => {
+  broker.onBroken = (link) => emit({ type: "broken", link });
+  port.on("message", (faults: BrokerLinkFaults) => {
     broker.setFaults(faults);
     emit({ type: "faultsSet" });
   });
   port.unref();
 }
 
-async function run({ control: port, options, freeze, lines, sites }: BrokerWorkerData): Promise<void> {
+async function run({ control: port, options, freeze, links, sites }: BrokerWorkerData): Promise<void> {
   const emit = (message: BrokerMessage): void => port.postMessage(message);
   try {
     const broker = await startBroker(options, sites);
-    if (lines !== undefined) serveLines(broker, lines.faults, lines.port);
+    if (links !== undefined) serveLinks(broker, links.faults, links.port);
     const freezeCell = freeze === undefined ? null : new FreezeCell(freeze);
     // The listener is registered before "ready" is sent. Once the port is closed, nothing keeps the worker alive.
     port.on("message", async ({ type }: BrokerRequest) => {

@@ -10,7 +10,7 @@ import { findNatsServer } from "../../src/lab/broker/nats-server.ts";
 import type { SiteLayout } from "../../src/lab/faults/sites.ts";
 import { canHoldLease } from "../../src/lab/timing/conditions.ts";
 import { leaderSiteOf, survivesLossOf } from "../../src/lab/timing/site-plan.ts";
-import { type LeaderFailure, type Trial, type TrialFault, withRest } from "../../src/lab/timing/trial.ts";
+import { type LeaderFailure, type Trial, type TrialFault, withCooldown } from "../../src/lab/timing/trial.ts";
 import { type LiveCase, runLiveTrials } from "../clusters/live-trials.ts";
 import { ProcessCluster } from "../clusters/process-cluster.ts";
 import { WorkerCluster, type WorkerClusterOptions } from "../clusters/worker-cluster.ts";
@@ -58,7 +58,7 @@ const failing =
   ({ trials }) =>
     trials.faultOf(failure);
 
-const crash: FaultOf = ({ trials }) => withRest(trials.faultOf("crash"), trials.time, SETTLING_MS);
+const crash: FaultOf = ({ trials }) => withCooldown(trials.faultOf("crash"), trials.time, SETTLING_MS);
 
 const brokerRestarted: FaultOf = ({ cluster, trials }) => ({
   do: () => cluster.broker.restart(BROKER_DOWN_MS),
@@ -91,7 +91,7 @@ const CASES: Readonly<Record<string, FailoverCase>> = {
     async setUp(nodes, broker) {
       const cluster = await ProcessCluster.open(nodes, broker);
       const kill: TrialFault = { do: (leader) => cluster.kill(leader), heal: (leader) => cluster.start(leader) };
-      return { cluster, fault: withRest(kill, cluster.trials.time, SETTLING_MS) };
+      return { cluster, fault: withCooldown(kill, cluster.trials.time, SETTLING_MS) };
     },
   },
   pause: workers(benchText("failover.pause"), failing("pause")),

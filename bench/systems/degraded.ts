@@ -1,5 +1,5 @@
 /**
- * Measures a cluster whose disks or lines become slow under a steady load, on real processes, with graft-ts and etcd in
+ * Measures a cluster whose disks or links become slow under a steady load, on real processes, with graft-ts and etcd in
  * turns (`degraded/turn.ts`). Several runs are pooled.
  */
 import type { Bench, BenchRun } from "../harness/bench.ts";
@@ -36,7 +36,7 @@ export const degraded: Bench = {
     const unit = "times as fast as etcd (below 1, etcd is faster)";
     return bars.length === 0
       ? null
-      : { type: "bars", title: "On slow disks and long lines", unit, isRatio: true, bars };
+      : { type: "bars", title: "On slow disks and long links", unit, isRatio: true, bars };
   },
 };
 

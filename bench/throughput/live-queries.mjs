@@ -91,7 +91,7 @@ async function delay() {
   for (const { measure, timesMs } of rows) print({ measure, ...summaryOf(timesMs.slice(-DELAY_SAMPLES)) });
 }
 
-/** Each change meets live queries that have been waiting, because the pause after it outlasts their rest. */
+/** Each change meets live queries that have been waiting, because the pause after it outlasts their cooldown. */
 async function change() {
   const nodesCpuMs = () => nodes.reduce((sum, node) => sum + cpuMsOf(node), 0);
   for (const load of [ONE, { ...ONE, each: 100 }, THOUSAND, { ...THOUSAND, areEqual: true }, SPREAD]) {

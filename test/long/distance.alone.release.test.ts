@@ -1,12 +1,12 @@
 /**
- * Compares the network of `--rtt` with a real one: a nats-server that each node reaches over a line that takes a
+ * Compares the network of `--rtt` with a real one: a nats-server that each node reaches over a link that takes a
  * quarter of the round trip in each direction.
  */
 import { expect, onTestFinished, test } from "vitest";
 import { startWriter } from "../../bench/clusters/live-trials.ts";
 import { CLUSTER } from "../../bench/clusters/program.ts";
 import { pause } from "../../bench/clusters/waits.ts";
-import { LongLine } from "../../bench/systems/degraded/long-line.ts";
+import { LongLink } from "../../bench/systems/degraded/long-link.ts";
 import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
 import { imposeConditions } from "../../src/lab/timing/live-cluster.ts";
@@ -31,8 +31,8 @@ const missing = missingTools("nats-server");
 async function liveCrashes(network: "real" | "modelled", { hasEvents }: { hasEvents: boolean }) {
   const server = await startNatsServer(hasEvents ? {} : { configuration: "" });
   onTestFinished(() => server.close());
-  const line = new LongLine();
-  const nats = [`nats://127.0.0.1:${await line.route(server.port)}`];
+  const link = new LongLink();
+  const nats = [`nats://127.0.0.1:${await link.route(server.port)}`];
   await using cluster = await startCluster({
     name: CLUSTER,
     nats,
@@ -42,7 +42,7 @@ async function liveCrashes(network: "real" | "modelled", { hasEvents }: { hasEve
     logLevel: "silent",
   });
   await settledLeader(cluster);
-  if (network === "real") line.delayMs = RTT_MS / 4;
+  if (network === "real") link.delayMs = RTT_MS / 4;
   else await imposeConditions(cluster, conditions);
   const writer = hasEvents ? await startWriter([server.url], new RealTime(new AbortController().signal)) : null;
   try {
@@ -85,7 +85,7 @@ function expectAlike(modelled, real) {
 const OPTIONS = { skip: missing !== null, timeout: 180_000 };
 
 test(
-  `with disconnect events, a crash under --rtt takes as long as on a real line, live and simulated${skipNoteFor(missing)}`,
+  `with disconnect events, a crash under --rtt takes as long as on a real link, live and simulated${skipNoteFor(missing)}`,
   OPTIONS,
   async () => {
     const real = await liveCrashes("real", { hasEvents: true });
@@ -96,7 +96,7 @@ test(
 );
 
 test(
-  `without disconnect events, a crash under --rtt takes as long as on a real line${skipNoteFor(missing)}`,
+  `without disconnect events, a crash under --rtt takes as long as on a real link${skipNoteFor(missing)}`,
   OPTIONS,
   async () => {
     const real = await liveCrashes("real", { hasEvents: false });

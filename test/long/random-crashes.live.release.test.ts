@@ -44,7 +44,7 @@ class Leaders {
   }
 }
 
-/** Restarts a node, and tries again if the next crash strikes before the node is up. */
+/** Restarts a node, and tries again if the next crash hits before the node is up. */
 async function restarted(cluster: Cluster, id: NodeId): Promise<void> {
   while (!cluster.node(id).running) {
     try {

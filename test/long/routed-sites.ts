@@ -15,28 +15,28 @@ import { nodeSitesOf, rttBetween, type SiteLayout, siteNamesOf } from "../../src
 import { freePort } from "../support/free-port.ts";
 
 /** A TCP proxy on loopback. It delays each direction, and can hold everything, as a silent network does. */
-class Line {
+class ProxyLink {
   port = 0;
   readonly #sockets = new Set<Socket>();
   #open: Promise<void> = Promise.resolve();
   #isRefusing = false;
   release = (): void => undefined;
 
-  static async to(port: number, delayMs: number): Promise<Line> {
-    const line = new Line();
+  static async to(port: number, delayMs: number): Promise<ProxyLink> {
+    const link = new ProxyLink();
     const server = createServer({ noDelay: true }, (near) => {
-      if (line.#isRefusing) return void near.destroy();
+      if (link.#isRefusing) return void near.destroy();
       const far = connectSocket({ port, host: "127.0.0.1", noDelay: true });
-      line.#carry(near, far, delayMs);
-      line.#carry(far, near, delayMs);
+      link.#carry(near, far, delayMs);
+      link.#carry(far, near, delayMs);
     });
     await once(server.listen(0, "127.0.0.1"), "listening");
-    line.port = (server.address() as AddressInfo).port;
+    link.port = (server.address() as AddressInfo).port;
     onTestFinished(() => {
-      line.refuse();
+      link.refuse();
       server.close();
     });
-    return line;
+    return link;
   }
 
   hold(): void {
@@ -68,16 +68,16 @@ class Line {
 async function startServers(layout: SiteLayout) {
   const accounts = openAccounts();
   // Servers tell each other the addresses of their routes. One that refuses all keeps them from bypassing the proxies.
-  const nowhere = await Line.to(0, 0);
+  const nowhere = await ProxyLink.to(0, 0);
   nowhere.refuse();
   const servers = new Map<string, { readonly port: number; readonly routePort: number }>();
-  const routes: { readonly sites: readonly string[]; readonly line: Line }[] = [];
+  const routes: { readonly sites: readonly string[]; readonly link: ProxyLink }[] = [];
   for (const site of siteNamesOf(layout)) {
     const urls: string[] = [];
     for (const [other, { routePort }] of servers) {
-      const line = await Line.to(routePort, rttBetween(layout, site, other) / 2);
-      routes.push({ sites: [site, other], line });
-      urls.push(`"nats://127.0.0.1:${line.port}"`);
+      const link = await ProxyLink.to(routePort, rttBetween(layout, site, other) / 2);
+      routes.push({ sites: [site, other], link });
+      urls.push(`"nats://127.0.0.1:${link.port}"`);
     }
     const routePort = await freePort();
     const cluster = [
@@ -101,9 +101,9 @@ export async function startRoutedSites(layout: SiteLayout, timing: object) {
   const folder = mkdtempSync(join(tmpdir(), "graft-sites-"));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   const places = nodeSitesOf(layout);
-  const uplinks = new Map<string, Line>();
+  const uplinks = new Map<string, ProxyLink>();
   const started = [...places].map(async ([id, site]) => {
-    const uplink = await Line.to(servers.get(site).port, 0);
+    const uplink = await ProxyLink.to(servers.get(site).port, 0);
     uplinks.set(id, uplink);
     const node = await startNode({
       cluster: { name: "graft", size: places.size },
@@ -129,11 +129,11 @@ export async function startRoutedSites(layout: SiteLayout, timing: object) {
       return client;
     },
     async isolate(site: string) {
-      for (const { sites, line } of routes) if (sites.includes(site)) line.hold();
+      for (const { sites, link } of routes) if (sites.includes(site)) link.hold();
     },
     disconnect: async (id: string) => uplinks.get(id).refuse(),
     async heal() {
-      for (const { line } of routes) line.release();
+      for (const { link } of routes) link.release();
     },
   };
 }

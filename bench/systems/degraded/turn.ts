@@ -8,7 +8,7 @@ import { Scratch } from "../../clusters/scratch.ts";
 import { pause } from "../../clusters/waits.ts";
 import { type Deployment, DIRECT, MEMBERS, type Route } from "../deployed/system.ts";
 import { SYSTEMS } from "../deployed/turn.ts";
-import { LongLine } from "./long-line.ts";
+import { LongLink } from "./long-link.ts";
 import { SlowSyncs } from "./slow-syncs.ts";
 import { holdLock, measureSteadyPuts } from "./steady-load.ts";
 
@@ -54,7 +54,7 @@ export const serveDegradedTurn = (job: DegradedJob): Promise<never> =>
     const { system, fault, settleSeconds, seconds } = job;
     const { deployment, degrade } = await (fault.type === "syncs"
       ? onSlowDisks(system, fault)
-      : onLongLines(system, fault.roundTripMs));
+      : onLongLinks(system, fault.roundTripMs));
     const leader = await deployment.leader();
     const writer = await deployment.connect(leader);
     const holder = await deployment.connect(leader);
@@ -84,15 +84,15 @@ async function onSlowDisks(
   };
 }
 
-async function onLongLines(system: DegradedJob["system"], roundTripMs: number): Promise<DegradableCluster> {
-  const lines = Array.from({ length: MEMBERS }, () => new LongLine());
-  const route: Route = async (member, port) => lines[member]?.route(port) ?? port;
+async function onLongLinks(system: DegradedJob["system"], roundTripMs: number): Promise<DegradableCluster> {
+  const links = Array.from({ length: MEMBERS }, () => new LongLink());
+  const route: Route = async (member, port) => links[member]?.route(port) ?? port;
   const deployment = await SYSTEMS[system].deploy(new Scratch().path, route);
   return {
     deployment,
     degrade(leader) {
-      for (const [member, line] of lines.entries())
-        if (member !== leader) line.delayMs = roundTripMs / FOLLOWER_CROSSINGS[system];
+      for (const [member, link] of links.entries())
+        if (member !== leader) link.delayMs = roundTripMs / FOLLOWER_CROSSINGS[system];
       deployment.members.signal((leader + 1) % MEMBERS, "SIGTERM");
     },
   };

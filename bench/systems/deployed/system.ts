@@ -14,7 +14,7 @@ export type StoreClient = Omit<LoadClient, "withLock"> &
     putAll?(keys: readonly string[], value: Buffer): Promise<unknown>;
   };
 
-/** Resolves to a port that leads to `port` over the line of this member's host. */
+/** Resolves to a port that leads to `port` over the link of this member's host. */
 export type Route = (member: number, port: number) => Promise<number>;
 
 export const DIRECT: Route = async (_, port) => port;

@@ -18,8 +18,8 @@ export const RATIO = " ratio to ";
 export type BySystem<Result> = ReadonlyMap<NeighbourSystem, readonly Result[]>;
 
 /**
- * How often each byte of a value has to cross the leader's line. The other kinds are limited by
- * CPU time, not by the line.
+ * How often each byte of a value has to cross the leader's link. The other kinds are limited by
+ * CPU time, not by the link.
  */
 const CROSSINGS: Readonly<Partial<Record<GreedyKind, number>>> = { reads: 1, watches: 1, writes: MEMBERS - 1 };
 
@@ -65,7 +65,7 @@ export function recordNeighbours(
         percentOf(crossings * sum(({ greedy }) => greedy?.bytes)),
         MORE,
       );
-    record.rate(name("line in use"), "%", percentOf(sum(({ lineBytes }) => lineBytes)), MORE);
+    record.rate(name("line in use"), "%", percentOf(sum(({ linkBytes }) => linkBytes)), MORE);
   }
   recordRatios(record, row, "p99", results, ({ putsMs }) => putsMs);
 }

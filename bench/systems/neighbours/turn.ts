@@ -1,6 +1,6 @@
 /**
  * One turn of the neighbours benchmark: a fresh cluster, a bystander and one greedy client. This process deploys the
- * cluster, carries its lines and is the bystander.
+ * cluster, carries its links and is the bystander.
  */
 import { Bystander, type Harm } from "../../../src/lab/workload/greedy/bystander.ts";
 import type { GreedyKind } from "../../../src/lab/workload/greedy/greedy-client.ts";
@@ -19,7 +19,7 @@ import {
   type GreedyJob,
   type GreedyMessage,
 } from "./greedy-process.ts";
-import { SharedLine } from "./line.ts";
+import { SharedLink } from "./shared-link.ts";
 
 export const NEIGHBOURS_TURN = "neighbours-turn";
 
@@ -27,7 +27,7 @@ export interface NeighboursJob extends Pick<GreedyJob, "released" | "seconds"> {
   readonly system: SystemName;
   /** Null leaves the bystander alone. */
   readonly kind: GreedyKind | null;
-  /** The bandwidth of each member's line, or null for plain loopback. */
+  /** The bandwidth of each member's link, or null for plain loopback. */
   readonly bytesPerSecond: number | null;
 }
 
@@ -40,8 +40,8 @@ export interface NeighboursResult {
   /** The durations of the bystander's puts that began in the measured time. */
   readonly putsMs: readonly number[];
   readonly measuredMs: number;
-  /** What the busiest direction of any line carried in that time. */
-  readonly lineBytes: number;
+  /** What the busiest direction of any link carried in that time. */
+  readonly linkBytes: number;
   readonly greedy: GreedyCounts | null;
 }
 
@@ -54,17 +54,17 @@ const AFTERMATH_MS = 500;
 export const serveNeighboursTurn = (job: NeighboursJob): Promise<never> =>
   serveJob<NeighboursResult>(async (send) => {
     const { system, bytesPerSecond } = job;
-    const lines = bytesPerSecond === null ? [] : times(MEMBERS, () => new SharedLine(bytesPerSecond));
-    const route = (member: number, port: number) => lines[member]?.route(port) ?? DIRECT(member, port);
+    const links = bytesPerSecond === null ? [] : times(MEMBERS, () => new SharedLink(bytesPerSecond));
+    const route = (member: number, port: number) => links[member]?.route(port) ?? DIRECT(member, port);
     const deployment = await SYSTEMS[system].deploy(new Scratch().path, route);
-    send(await measure(job, deployment, lines));
+    send(await measure(job, deployment, links));
     await deployment.close();
   });
 
 async function measure(
   job: NeighboursJob,
   deployment: Deployment,
-  lines: readonly SharedLine[],
+  links: readonly SharedLink[],
 ): Promise<NeighboursResult> {
   const { system, kind, released, seconds } = job;
   const address = deployment.address(await deployment.leader());
@@ -85,7 +85,7 @@ async function measure(
   const termOf = async (): Promise<number> => (await deployment.term?.()) ?? 0;
   const termBefore = await termOf();
   await bystander.start();
-  const mark = () => ({ atMs: performance.now(), carried: lines.flatMap(({ carriedBytes }) => carriedBytes) });
+  const mark = () => ({ atMs: performance.now(), carried: links.flatMap(({ carriedBytes }) => carriedBytes) });
   let from = mark();
   let to = mark();
   let greedy: GreedyCounts | null = null;
@@ -110,7 +110,7 @@ async function measure(
     harms,
     putsMs: puts.filter(({ startedMs }) => startedMs >= from.atMs && startedMs < to.atMs).map(({ tookMs }) => tookMs),
     measuredMs: to.atMs - from.atMs,
-    lineBytes: Math.max(0, ...to.carried.map((bytes, at) => bytes - (from.carried[at] ?? 0))),
+    linkBytes: Math.max(0, ...to.carried.map((bytes, at) => bytes - (from.carried[at] ?? 0))),
     greedy,
   };
 }

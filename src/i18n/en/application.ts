@@ -113,19 +113,19 @@ export const APPLICATION_EN = {
   warning: "Warning: {warning}",
   "warning.noTick": 'The work of {work} never ran. Pass startAt: "{startAt}" to reach its next tick.',
   "warning.neverRan": "The work of {work} never ran. Raise forMs if it needs more time to begin.",
-  "warning.noFaults": "No fault struck the work of {work}, because faults are turned off. Pass faults: true.",
+  "warning.noFaults": "No fault hit the work of {work}, because faults are turned off. Pass faults: true.",
   "warning.afterFaults":
-    "No fault struck the work of {work}, because it first ran after the time of the faults. Pass forMs: {forMs}.",
-  "warning.neverStruck":
-    "No fault struck the work of {work}. Raise seeds, or allow more kinds in faults. Work that never waits cannot be struck, so wrap its fakes with service.",
-  "warning.nothingStruck":
-    "No fault struck in any seed. Raise seeds, or allow more kinds in faults. The kind service strikes only the calls of a fake that is wrapped with service.",
+    "No fault hit the work of {work}, because it first ran after the time of the faults. Pass forMs: {forMs}.",
+  "warning.neverHit":
+    "No fault hit the work of {work}. Raise seeds, or allow more kinds in faults. Work that never waits cannot be hit, so wrap its fakes with service.",
+  "warning.nothingHit":
+    "No fault hit in any seed. Raise seeds, or allow more kinds in faults. The kind service hits only the calls of a fake that is wrapped with service.",
   "warning.idle":
     "No replica called its client or a service in any seed, so the work may never have begun. If it waits for a timer or a time of day, raise forMs, shorten the wait, or pass startAt. Wrap each fake with service.",
   "warning.afterCheck":
     "Code that check has not awaited threw an error, so its assertions may not have run. Await everything in check. The error: {error}",
   "warning.unwrappedFake":
-    "A replica got an object from {source} that is no service, so no fault strikes its async method {method}. Wrap it inside the fake: {line}. If the real method makes no remote call, let it return a promise without declaring it async.",
+    "A replica got an object from {source} that is no service, so no fault hits its async method {method}. Wrap it inside the fake: {line}. If the real method makes no remote call, let it return a promise without declaring it async.",
   "warning.wokenDead":
     "A fake woke {count} dead {count|replica|replicas}, whose work may have hidden a mistake. Wrap the fake with service, and give it a callback in place of a listener or a shared promise.",
   typeScript:

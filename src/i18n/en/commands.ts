@@ -158,7 +158,7 @@ export const EN = {
   "line.faultEndedHits": "healed: {fault} ({hits} {hits|hit|hits})",
   "line.faultEndedDropped": "healed: {fault} ({hits} {hits|hit|hits}, {dropped} of them dropped at the limit)",
   "line.lineBroke":
-    "the line between [{one}] and [{other}] broke with 64 MiB waiting: that is lost, and so is all that follows while a partition separates them",
+    "the link between [{one}] and [{other}] broke with 64 MiB waiting: that is lost, and so is all that follows while a partition separates them",
   "line.clientLineBroke": "client {client} lost its connection, and the 64 MiB that were held on it",
   "timeline.writeFailed.executed": "client {client} gets UNCERTAIN for {write}, which is sent to the cluster",
   "timeline.writeFailed.notExecuted": "client {client} gets UNCERTAIN for {write}, which is not sent",

@@ -82,7 +82,7 @@ export const SCENARIO_EN = {
   "scenario.warning": "Warning: {warning}",
   "scenario.unchecked": "{file}:{line}: {text}: {reason}",
   "scenario.unchecked.noHits":
-    "this fault has struck no message. Check the kind and the nodes, or write try before it if it is only a precaution.",
+    "this fault has hit no message. Check the kind and the nodes, or write try before it if it is only a precaution.",
   "scenario.unchecked.onlyCrash":
     "a live cluster plays this as a crash, which loses no unsynced data. Write crash, or play the file with graft simulate --scenario.",
   "scenario.unchecked.unknownNode":

@@ -111,9 +111,9 @@ export const APPLICATION_ZH: Readonly<Record<keyof typeof APPLICATION_EN, string
   "warning.neverRan": "“{work}”的工作从未运行。如果它需要更长时间才能开始，请调大 forMs。",
   "warning.noFaults": "故障已关闭，所以“{work}”的工作从未遭遇故障。请传入 faults: true。",
   "warning.afterFaults": "“{work}”的工作在故障期结束后才首次运行，所以从未遭遇故障。请传入 forMs: {forMs}。",
-  "warning.neverStruck":
+  "warning.neverHit":
     "“{work}”的工作从未遭遇故障。请调大 seeds，或在 faults 中允许更多类别。从不等待的工作不会遭遇故障，请用 service 包装它的替身。",
-  "warning.nothingStruck":
+  "warning.nothingHit":
     "所有种子都没有发生故障。请调大 seeds，或在 faults 中允许更多类别。service 类别只作用于用 service 包装过的替身的调用。",
   "warning.idle":
     "在所有种子中，实例都没有调用过客户端或服务，工作可能根本没有开始。如果它在等待定时器或某个时刻，请调大 forMs、缩短等待时间，或传入 startAt。每个替身都要用 service 包装。",

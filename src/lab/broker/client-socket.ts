@@ -8,7 +8,7 @@
  */
 import type { Socket } from "node:net";
 import { codeOf } from "../../lib/errors.ts";
-import { SlowLine } from "../faults/slow-line.ts";
+import { SlowLink } from "../faults/slow-link.ts";
 import type { EndOfTurn, TurnTask } from "./end-of-turn.ts";
 import type { CloseReason } from "./error-texts.ts";
 import { Outbox } from "./outbox.ts";
@@ -30,8 +30,8 @@ export class ClientSocket implements TurnTask {
   readonly #handlers: ClientSocketHandlers;
   readonly #turn: EndOfTurn;
   readonly #outbox = new Outbox();
-  readonly #line = new SlowLine();
-  /** The bytes that a slow or silent line holds, in both directions. */
+  readonly #link = new SlowLink();
+  /** The bytes that a slow or silent link holds, in both directions. */
   #delayedBytes = 0;
   #inFlightBytes = 0;
   #ended = false;
@@ -45,14 +45,14 @@ export class ClientSocket implements TurnTask {
     this.#handlers = handlers;
     socket.on("data", (packet) => {
       if (this.#ended) return;
-      if (this.#line.isClear) handlers.onBytes(packet);
+      if (this.#link.isClear) handlers.onBytes(packet);
       else this.#delay(packet.length, () => handlers.onBytes(packet));
     });
-    // The end of a connection travels on its line too.
-    const lose = (reason: CloseReason): void => this.#line.send(() => this.#lost(reason));
+    // The end of a connection travels on its link too.
+    const lose = (reason: CloseReason): void => this.#link.send(() => this.#lost(reason));
     socket.on("end", () => lose("Client Closed"));
     socket.on("error", (error) => lose(codeOf(error) === "EPIPE" ? "Write Error" : "Read Error"));
-    socket.on("close", () => this.#line.send(() => this.#closed()));
+    socket.on("close", () => this.#link.send(() => this.#closed()));
   }
 
   get pendingBytes(): number {
@@ -61,13 +61,13 @@ export class ClientSocket implements TurnTask {
 
   /** Delays the traffic in each direction. Infinity holds it. */
   setDelay(delayMs: number): void {
-    this.#line.setDelay(delayMs);
+    this.#link.setDelay(delayMs);
   }
 
   #delay(bytes: number, arrive: () => void): void {
     this.#delayedBytes += bytes;
     this.#handlers.onPending(bytes);
-    this.#line.send(() => {
+    this.#link.send(() => {
       if (this.#ended) return;
       this.#delayedBytes -= bytes;
       this.#handlers.onPending(-bytes);
@@ -77,7 +77,7 @@ export class ClientSocket implements TurnTask {
 
   addText(text: string): void {
     if (this.#ended) return;
-    if (this.#line.isClear) this.#queueText(text);
+    if (this.#link.isClear) this.#queueText(text);
     else this.#delay(text.length, () => this.#queueText(text));
   }
 
@@ -92,7 +92,7 @@ export class ClientSocket implements TurnTask {
    */
   addMessage(line: string, source: Buffer, start: number, end: number): void {
     if (this.#ended) return;
-    if (this.#line.isClear) return this.#queueMessage(line, source, start, end);
+    if (this.#link.isClear) return this.#queueMessage(line, source, start, end);
     const payload = Buffer.from(source.subarray(start, end));
     this.#delay(line.length + payload.length, () => this.#queueMessage(line, payload, 0, payload.length));
   }
@@ -118,7 +118,7 @@ export class ClientSocket implements TurnTask {
     if (this.#ended) return;
     if (this.pendingBytes > FINAL_FLUSH_BYTES_MAX) return this.destroy();
     this.#ended = true;
-    this.#line.setDelay(0);
+    this.#link.setDelay(0);
     this.#write();
     this.#socket.end();
     this.#linger = setTimeout(() => this.#socket.destroy(), lingerMs);
@@ -127,7 +127,7 @@ export class ClientSocket implements TurnTask {
   /** Closes the connection at once. Pending bytes are dropped and no longer counted. */
   destroy(): void {
     this.#ended = true;
-    this.#line.setDelay(0);
+    this.#link.setDelay(0);
     this.#release();
     this.#socket.destroy();
   }

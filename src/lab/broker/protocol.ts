@@ -7,7 +7,7 @@
  */
 import type { MessagePort } from "node:worker_threads";
 import type { ErrorCode, ErrorValues } from "../../lib/errors.ts";
-import type { BrokenLine, Partition } from "../faults/routes.ts";
+import type { BrokenLink, Partition } from "../faults/routes.ts";
 import type { SiteLayout } from "../faults/sites.ts";
 import type { BrokerSettings } from "./options.ts";
 
@@ -17,8 +17,8 @@ export interface BrokerWorkerData {
   readonly control: MessagePort;
   /** The shared cell that freezes the thread. Without it, the thread cannot be frozen. */
   readonly freeze?: SharedArrayBuffer;
-  /** The first faults, and the port on which the worker receives later ones and sends `LineMessage`s. */
-  readonly lines?: { readonly faults: LineFaults; readonly port: MessagePort };
+  /** The first faults, and the port on which the worker receives later ones and sends `BrokerLinkMessage`s. */
+  readonly links?: { readonly faults: BrokerLinkFaults; readonly port: MessagePort };
   readonly sites?: BrokerSites | null;
 }
 
@@ -31,19 +31,19 @@ export interface BrokerSites {
   readonly ports: SitePorts;
 }
 
-export interface LineFaults {
-  readonly delays: LineDelays;
+export interface BrokerLinkFaults {
+  readonly delays: LinkDelays;
   /** A host is the name of a connection. */
   readonly partitions: readonly Partition[];
 }
 
-/** The delay in each direction, by the name of a connection. Infinity stands for a silent line. */
-type LineDelays = ReadonlyMap<string, number>;
+/** The delay in each direction, by the name of a connection. Infinity stands for a silent link. */
+type LinkDelays = ReadonlyMap<string, number>;
 
-export type LineMessage =
+export type BrokerLinkMessage =
   | { readonly type: "connected"; readonly name: string }
   | { readonly type: "faultsSet" }
-  | { readonly type: "broken"; readonly line: BrokenLine };
+  | { readonly type: "broken"; readonly link: BrokenLink };
 
 export type BrokerRequest = { readonly type: "close" | "freeze" };
 

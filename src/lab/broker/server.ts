@@ -21,7 +21,7 @@
  */
 import { createServer, type Server, type Socket } from "node:net";
 import { invalidOption } from "../../lib/errors.ts";
-import type { BrokenLine } from "../faults/routes.ts";
+import type { BrokenLink } from "../faults/routes.ts";
 import { siteNamesOf } from "../faults/sites.ts";
 import { type BrokerClientDeps, Client } from "./client.ts";
 import { ClientSocket } from "./client-socket.ts";
@@ -30,7 +30,7 @@ import { EndOfTurn } from "./end-of-turn.ts";
 import { type CloseReason, ERROR_TEXTS } from "./error-texts.ts";
 import { infoLine, newServerId, type ServerInfo } from "./info.ts";
 import { type BrokerOptions, type ResolvedOptions, resolveOptions } from "./options.ts";
-import type { BrokerSites, LineFaults, SitePorts } from "./protocol.ts";
+import type { BrokerLinkFaults, BrokerSites, SitePorts } from "./protocol.ts";
 import { Router } from "./router.ts";
 import { type BrokerStats, newCounters } from "./stats.ts";
 
@@ -49,12 +49,12 @@ export interface Broker {
   readonly sitePorts: SitePorts;
   readonly serverId: string;
   stats(): BrokerStats;
-  /** Replaces the faults of the lines. They hit the present and future connections of the names in them. */
-  setFaults(faults: LineFaults): void;
+  /** Replaces the faults of the links. They hit the present and future connections of the names in them. */
+  setFaults(faults: BrokerLinkFaults): void;
   /** Receives the name of each new connection, before the client learns that it is connected. */
   onName: (name: string) => void;
-  /** Receives each line that breaks because too much is waiting on it. */
-  onBroken: (line: BrokenLine) => void;
+  /** Receives each link that breaks because too much is waiting on it. */
+  onBroken: (link: BrokenLink) => void;
   /** Ends every connection and frees the port. It publishes no disconnect events, because no subscriber remains. */
   close(): Promise<void>;
 }
@@ -107,8 +107,8 @@ class RunningBroker implements Broker, BrokerClientDeps {
   readonly #turn = new EndOfTurn();
   readonly #clients = new Set<Client>();
   onName: (name: string) => void = () => {};
-  onBroken: (line: BrokenLine) => void = () => {};
-  #delays: LineFaults["delays"] = new Map();
+  onBroken: (link: BrokenLink) => void = () => {};
+  #delays: BrokerLinkFaults["delays"] = new Map();
   #nextClientId = 1;
   #eventSequence = 0;
   #pendingBytes = 0;
@@ -123,14 +123,14 @@ class RunningBroker implements Broker, BrokerClientDeps {
     this.options = options;
     this.router = new Router(options.matchCacheEntriesMax, options.chooseMember);
     this.#info = { id, name: options.serverName ?? id, host: HOST, port, payloadBytesMax: options.payloadBytesMax };
-    this.router.routes.onBroken = (line) => this.#lineBroken(line);
+    this.router.routes.onBroken = (link) => this.#linkBroken(link);
     for (const listener of this.#listeners) this.#serve(listener);
   }
 
-  #lineBroken(line: BrokenLine): void {
-    this.onBroken(line);
-    if (!("client" in line)) return;
-    for (const client of [...this.#clients]) if (client.place.host === line.client) client.dropAsSlow();
+  #linkBroken(link: BrokenLink): void {
+    this.onBroken(link);
+    if (!("client" in link)) return;
+    for (const client of [...this.#clients]) if (client.place.host === link.client) client.dropAsSlow();
   }
 
   #serve(listener: Listener): void {
@@ -167,7 +167,7 @@ class RunningBroker implements Broker, BrokerClientDeps {
     return this.#closing;
   }
 
-  setFaults({ delays, partitions }: LineFaults): void {
+  setFaults({ delays, partitions }: BrokerLinkFaults): void {
     this.router.routes.setPartitions(partitions);
     this.#delays = delays;
     for (const client of [...this.#clients]) client.setDelay(delays.get(client.connect.name) ?? 0);

@@ -59,7 +59,7 @@ export function startActivities(options: CoordinationClientOptions): void {
     record(event) {
       recorder.record(event);
       if (event.type === "granted" && !client.hasEnded && rng.chance(FAULT_CHANCE))
-        process.busyUntilMs = deps.nowMs() + strike(options);
+        process.busyUntilMs = deps.nowMs() + hit(options);
     },
     beginPut: (put) => (outcome) => {
       const { key, value, claim } = put;
@@ -114,7 +114,7 @@ function processOf(client: RecordedClient, rng: Rng): WorkloadProcess {
 }
 
 /** Starts a fault, and returns its duration. Most faults outlast the lease, so that the holder's next write is late. */
-function strike({ client, rng, evict, onKilled }: CoordinationClientOptions): number {
+function hit({ client, rng, evict, onKilled }: CoordinationClientOptions): number {
   const forMs = CLIENT_TTL_MS * (0.5 + 2 * rng.unit());
   const kind = rng.unit();
   if (kind < 0.35) client.process.clog(forMs);

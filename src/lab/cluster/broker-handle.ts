@@ -13,7 +13,7 @@ import { within } from "../../lib/platform/deadline.ts";
 import { type NatsServer, startNatsServer } from "../broker/nats-server.ts";
 import type { BrokerMessage, BrokerRequest, BrokerSites, BrokerWorkerData, SitePorts } from "../broker/protocol.ts";
 import type { SiteLayout } from "../faults/sites.ts";
-import { BrokerLines } from "./clients/broker-lines.ts";
+import { BrokerLinks } from "./clients/broker-links.ts";
 import type { FaultyBroker } from "./faults/faulty-cluster.ts";
 import { FreezeCell, newFreezeBuffer } from "./freeze-cell.ts";
 import { threadStarts } from "./memory.ts";
@@ -77,16 +77,16 @@ function threadFailed(cause: unknown): GraftError {
 
 async function startEmbedded(
   port: number,
-  brokerLines: BrokerLines,
+  brokerLinks: BrokerLinks,
   sites: BrokerSites | null,
 ): Promise<RunningBroker> {
   const freeze = newFreezeBuffer();
   const cell = new FreezeCell(freeze);
-  const lines = brokerLines.attach();
+  const links = brokerLinks.attach();
   const { port1: control, port2 } = new MessageChannel();
-  const workerData: BrokerWorkerData = { options: { port }, control: port2, freeze, lines, sites };
+  const workerData: BrokerWorkerData = { options: { port }, control: port2, freeze, links, sites };
   const hasStarted = threadStarts();
-  const worker = startWorker("broker.cjs", { workerData, transferList: [port2, lines.port], name: "broker" });
+  const worker = startWorker("broker.cjs", { workerData, transferList: [port2, links.port], name: "broker" });
   const ended = endOf(worker);
   const closed = once(control, "close");
   const send = (type: BrokerRequest["type"]): void => control.postMessage({ type } satisfies BrokerRequest);
@@ -280,12 +280,12 @@ export async function openBroker(
   broker: "embedded" | "nats-server",
   onDied: OnBrokerDied = () => undefined,
   port = 0,
-  lines = new BrokerLines(),
+  links = new BrokerLinks(),
   layout: SiteLayout | null = null,
 ): Promise<BrokerHandle> {
   if (servers.length > 0) return usingServers(servers);
   const start = (at: number, ports: SitePorts): Promise<RunningBroker> =>
-    broker === "embedded" ? startEmbedded(at, lines, layout && { layout, ports }) : startReal(at);
+    broker === "embedded" ? startEmbedded(at, links, layout && { layout, ports }) : startReal(at);
   return new ManagedBroker(start, await start(port, new Map()), onDied);
 }
 

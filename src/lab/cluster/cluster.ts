@@ -116,14 +116,14 @@ export class Cluster {
     const onBrokerDied = (reason: string): void => emit({ type: "brokerDied", reason });
     const clients = new ClusterClients(options, this.#ending.signal);
     this.#namedClients = clients;
-    clients.failingWrites.onStruck = (...struck) => this.#timeline.writeFailed(...struck);
-    clients.brokerLines.onBroken = (line) => emit({ type: "lineBroke", ...line });
+    clients.failingWrites.onHit = (...hit) => this.#timeline.writeFailed(...hit);
+    clients.brokerLinks.onBroken = (link) => emit({ type: "lineBroke", ...link });
     this.#broker = openBroker(
       options.nats,
       options.broker,
       onBrokerDied,
       options.port,
-      clients.brokerLines,
+      clients.brokerLinks,
       options.layout,
     );
     this.#broker.catch(() => undefined);
@@ -192,19 +192,19 @@ export class Cluster {
    */
   client(name: string): ClusterClient {
     const clients = this.#namedClients;
-    clients.check(name, "line");
+    clients.check(name, "link");
     return new ClusterClient(name, {
       inject: (fault, options) => this.inject(fault, options),
       expire: async () => {
         clients.check(name, "session");
-        this.#timeline.struck(`expire client ${name}`);
+        this.#timeline.faultHit(`expire client ${name}`);
         await clients.expire(name);
       },
       failNextWrite: (fault) => {
         clients.check(name, "session");
         clients.failingWrites.add(name, fault);
         const to = fault.key === null ? "" : ` to ${fault.key}`;
-        this.#timeline.struck(`fail next write of client ${name}${to} (executed: ${fault.executed})`);
+        this.#timeline.faultHit(`fail next write of client ${name}${to} (executed: ${fault.executed})`);
       },
     });
   }
@@ -359,9 +359,9 @@ export class Cluster {
   async inject(fault: Fault<NodeId>, forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
     this.#ending.signal.throwIfAborted();
     if (fault?.type === "ofClient")
-      this.#namedClients.check(fault.client, fault.how?.type === "pause" ? "session" : "line");
+      this.#namedClients.check(fault.client, fault.how?.type === "pause" ? "session" : "link");
     await this.#faults.inject(fault, injectOptions(forMs, options));
-    if (fault.type === "corrupt") this.#timeline.struck(faultText(fault));
+    if (fault.type === "corrupt") this.#timeline.faultHit(faultText(fault));
   }
 
   /**

@@ -74,7 +74,7 @@ export type ClusterEvent =
       readonly dropped?: number;
     }
   /**
-   * Too much was waiting on a line of the embedded broker, and has been dropped. `between` has the two sides of a
+   * Too much was waiting on a link of the embedded broker, and has been dropped. `between` has the two sides of a
    * partition, or two sites. `client` is a client that a partition had cut off, and that has lost its connection.
    */
   | { readonly type: "lineBroke"; readonly between: readonly (readonly string[])[] }

@@ -23,7 +23,7 @@ export interface ActiveFault {
   /** null if the fault does not end by itself. */
   readonly endsAtMs: number | null;
   /**
-   * How many messages the fault has struck so far. It stops growing when the fault ends. It is null unless the fault is
+   * How many messages the fault has hit so far. It stops growing when the fault ends. It is null unless the fault is
    * a partition, the isolation of a node or a site, or a fault of a link.
    */
   readonly hits: number | null;

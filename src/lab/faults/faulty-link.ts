@@ -28,8 +28,8 @@ import {
   longestDelayMs,
   type MessageInTransit,
   type Random,
+  recordHits,
   rulesAgainst,
-  strike,
 } from "./link-rules.ts";
 import type { Distance, LinkFault } from "./node-faults.ts";
 
@@ -254,7 +254,7 @@ export class FaultyLink implements NatsLink {
     };
     const receive = (): void => {
       // The connection may have ended, or the link may have been cut, while the frame was delayed.
-      if (!this.#isStillUp(generation) || strike(this.#rules, "cut", message).length > 0) return;
+      if (!this.#isStillUp(generation) || recordHits(this.#rules, "cut", message).length > 0) return;
       this.#deliverOrHold({ message, bytes: heldBytesOf(kept.bytes.length), deliver });
     };
     for (const copy of copies)
@@ -264,7 +264,7 @@ export class FaultyLink implements NatsLink {
 
   /** A frame for which there is no room is dropped. */
   #deliverOrHold(frame: HeldFrame): void {
-    const holds = strike(this.#rules, "hold", frame.message);
+    const holds = recordHits(this.#rules, "hold", frame.message);
     if (holds.length === 0) return frame.deliver();
     if (this.#heldBytes + frame.bytes > HELD_BYTES_MAX) {
       for (const { counter } of holds) if (counter !== undefined) addTo(counter, "dropped");
@@ -322,7 +322,7 @@ export class FaultyLink implements NatsLink {
     const to = parseSubject(subject)?.to ?? null;
     if (to !== null)
       return (
-        isCut(this.#rules, nodeId, to) && strike(this.#rules, "cut", this.#inTransit(nodeId, to, bytes)).length > 0
+        isCut(this.#rules, nodeId, to) && recordHits(this.#rules, "cut", this.#inTransit(nodeId, to, bytes)).length > 0
       );
     const prefix = liveness(clusterName, nodeId).slice(0, -nodeId.length);
     if (!subject.startsWith(prefix)) return false;

@@ -1,5 +1,5 @@
 /**
- * Counts the messages that one fault has struck. The counts lie in shared memory, so the threads of the nodes and the
+ * Counts the messages that one fault has hit. The counts lie in shared memory, so the threads of the nodes and the
  * broker add to them, the supervisor reads them at any moment, and they outlast a thread that crashes.
  */
 
@@ -25,7 +25,7 @@ export const addTo = ({ cells }: HitCounter, count: Count, amount = 1): void =>
 
 export const countIn = ({ cells }: HitCounter, count: Count): number => Atomics.load(cells, CELLS[count]);
 
-/** The most that waits on one line between sites, or that the faults `hold` keep back from one node. */
+/** The most that waits on one link between sites, or that the faults `hold` keep back from one node. */
 export const HELD_BYTES_MAX = 64 * 1024 * 1024;
 
 /** Returns what a waiting message counts towards that limit. */

@@ -44,7 +44,7 @@ function hits(rule: LinkFault, { from, to, typeOf }: MessageInTransit): boolean 
 
 /** Applies the rules to one message, except those that hold it. */
 export function deliveryOf(rules: readonly LinkFault[], message: MessageInTransit, random: Random): Delivery {
-  if (strike(rules, "cut", message).length > 0) return LOST;
+  if (recordHits(rules, "cut", message).length > 0) return LOST;
   let delivery = ARRIVES;
   for (const rule of rules) {
     if (delivery.copies.length === 0 || !hits(rule, message)) continue;
@@ -63,10 +63,10 @@ export const rulesAgainst = (
 ): LinkFault[] => rules.filter((rule) => rule.effect.type === type && hits(rule, message));
 
 /** Like `rulesAgainst`, but also counts the message, once for each fault. */
-export function strike(rules: readonly LinkFault[], type: "cut" | "hold", message: MessageInTransit): LinkFault[] {
-  const striking = rulesAgainst(rules, type, message);
-  for (const counter of new Set(striking.flatMap((rule) => rule.counter ?? []))) addTo(counter, "hits");
-  return striking;
+export function recordHits(rules: readonly LinkFault[], type: "cut" | "hold", message: MessageInTransit): LinkFault[] {
+  const hitting = rulesAgainst(rules, type, message);
+  for (const counter of new Set(hitting.flatMap((rule) => rule.counter ?? []))) addTo(counter, "hits");
+  return hitting;
 }
 
 /** Returns the longest time for which the rules can delay a message from `from` to `to`. */

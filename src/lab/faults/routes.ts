@@ -2,25 +2,25 @@
  * The routes between the NATS servers of sites, for both the embedded and the simulated broker. One broker plays all
  * the servers, and asks this class what each of them knows.
  *
- * Invariant: whatever one site learns of another travels on one line, in order. That is a message, the end of a
+ * Invariant: whatever one site learns of another travels on one link, in order. That is a message, the end of a
  * connection, and the beginning or end of a subscription. So disconnect events and "no responders" need no rule of
  * their own: a server answers "no responders" if it knows of no subscription.
  *
- * A line takes half the round trip. At its far end, a partition holds what is for another side, as TCP would, and
- * delivers it when the partition ends. Hosts of one site, and hosts without a site, have no line between them, but a
+ * A link takes half the round trip. At its far end, a partition holds what is for another side, as TCP would, and
+ * delivers it when the partition ends. Hosts of one site, and hosts without a site, have no link between them, but a
  * partition can separate them too.
  *
  * Invariant: nothing that is sent on one side of a partition has an effect on another side until the partition ends. So
- * each pair of sides has a backlog with a limit of its own. At that limit the line between them breaks, as a route
+ * each pair of sides has a backlog with a limit of its own. At that limit the link between them breaks, as a route
  * between real servers does: the backlog is dropped, and so is all that follows until the partition ends. No connection
- * ends, unless a side has only clients. Their line is their connection to the server, which ends instead.
+ * ends, unless a side has only clients. Their link is their connection to the server, which ends instead.
  *
  * The changes of subscriptions are numbered, and only the number travels. A host knows the changes of another host up
  * to the last number that has arrived, or that had arrived when a partition began to separate the two.
  */
 import { addTo, HELD_BYTES_MAX, type HitCounter, heldBytesOf } from "./hits.ts";
 import { rttBetween, type SiteLayout, siteNamesOf } from "./sites.ts";
-import { SlowLine } from "./slow-line.ts";
+import { SlowLink } from "./slow-link.ts";
 import { type FaultTimers, realFaultTimers } from "./timers.ts";
 
 /** Where a connection stands. `host` is the name by which a partition can name it. */
@@ -44,8 +44,8 @@ export interface Partition {
   readonly counter: HitCounter;
 }
 
-/** A line on which too much was waiting: that between two sides or sites, or that of a client which is cut off. */
-export type BrokenLine = { readonly between: readonly (readonly string[])[] } | { readonly client: string };
+/** A link on which too much was waiting: that between two sides or sites, or that of a client which is cut off. */
+export type BrokenLink = { readonly between: readonly (readonly string[])[] } | { readonly client: string };
 
 /** The numbers of the changes with which a subscription began and ended. */
 export interface Lifetime {
@@ -57,8 +57,8 @@ export interface Lifetime {
 const PERIODS_MAX = 1_000;
 
 interface Route {
-  readonly line: SlowLine;
-  /** The messages on the line that no partition is going to hold. */
+  readonly link: SlowLink;
+  /** The messages on the link that no partition is going to hold. */
   readonly backlog: Backlog;
   /** The number of the last change that has arrived. */
   arrived: number;
@@ -72,9 +72,9 @@ interface Period {
   readonly arrived: ReadonlyMap<Route, number>;
 }
 
-/** The messages that wait on one line. */
+/** The messages that wait on one link. */
 interface Backlog {
-  readonly line: BrokenLine;
+  readonly link: BrokenLink;
   /** That of the partition which holds the messages, if one does. */
   readonly counter: HitCounter | null;
   readonly transits: Set<Transit>;
@@ -112,8 +112,8 @@ export class Routes {
   readonly #backlogs = new Map<number, Map<string | number, Backlog>>();
   /** The ended subscriptions that a host behind a partition may still believe in. */
   #remembered: Ended[] = [];
-  /** The broker reports the line, and ends the connections of a client. */
-  onBroken: (line: BrokenLine) => void = () => undefined;
+  /** The broker reports the link, and ends the connections of a client. */
+  onBroken: (link: BrokenLink) => void = () => undefined;
 
   constructor(timers = realFaultTimers) {
     this.#timers = timers;
@@ -130,9 +130,9 @@ export class Routes {
     for (const from of names) {
       const routes = new Map<string, Route>();
       for (const to of names.filter((name) => name !== from)) {
-        const line = new SlowLine(this.#timers);
-        line.setDelay(rttBetween(layout, from, to) / 2);
-        routes.set(to, { line, backlog: newBacklog({ between: [[from], [to]] }, null), arrived: this.#changes });
+        const link = new SlowLink(this.#timers);
+        link.setDelay(rttBetween(layout, from, to) / 2);
+        routes.set(to, { link, backlog: newBacklog({ between: [[from], [to]] }, null), arrived: this.#changes });
       }
       this.#routes.set(from, routes);
     }
@@ -179,7 +179,7 @@ export class Routes {
   }
 
   /**
-   * Calls `arrive` when the message reaches the server of `to`, unless its line breaks. A message that a partition is
+   * Calls `arrive` when the message reaches the server of `to`, unless its link breaks. A message that a partition is
    * going to hold joins that partition's backlog at once, so that it takes no room from others on the way.
    */
   send(from: HostPlace, to: HostPlace, payloadBytes: number, arrive: () => void): void {
@@ -187,8 +187,8 @@ export class Routes {
     const route = this.#route(from, to);
     const backlog = this.#backlogOfPartition(transit) ?? route?.backlog;
     if (backlog !== undefined) this.#join(backlog, transit);
-    if (route === undefined) this.#leaveLine(transit);
-    else if (transit.arrive !== null) route.line.send(() => this.#leaveLine(transit));
+    if (route === undefined) this.#leaveLink(transit);
+    else if (transit.arrive !== null) route.link.send(() => this.#leaveLink(transit));
   }
 
   #route(from: HostPlace, to: HostPlace): Route | undefined {
@@ -207,7 +207,7 @@ export class Routes {
     let underWay = routes.length;
     if (underWay === 0) onArrivedEverywhere();
     for (const route of routes)
-      route.line.send(() => {
+      route.link.send(() => {
         route.arrived = change;
         if (--underWay === 0) onArrivedEverywhere();
       });
@@ -222,7 +222,7 @@ export class Routes {
     else ended.forget();
   }
 
-  #leaveLine(transit: Transit): void {
+  #leaveLink(transit: Transit): void {
     const isSeparated = this.#stopAtPartition(transit);
     if (transit.arrive === null) return;
     if (isSeparated || this.#isReleasing) this.#held.add(transit);
@@ -278,9 +278,9 @@ export class Routes {
 
   /** A client connects again at once, and so do two servers that no partition separates. */
   #break(backlog: Backlog): void {
-    backlog.isBroken = backlog.counter !== null && "between" in backlog.line;
+    backlog.isBroken = backlog.counter !== null && "between" in backlog.link;
     this.#drop(backlog);
-    this.onBroken(backlog.line);
+    this.onBroken(backlog.link);
   }
 
   #drop({ counter, transits }: Backlog): void {
@@ -298,8 +298,8 @@ export class Routes {
   }
 }
 
-const newBacklog = (line: BrokenLine, counter: HitCounter | null): Backlog => ({
-  line,
+const newBacklog = (link: BrokenLink, counter: HitCounter | null): Backlog => ({
+  link,
   counter,
   transits: new Set(),
   bytes: 0,

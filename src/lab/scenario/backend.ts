@@ -119,7 +119,7 @@ export interface Backend {
    * @throws UnsupportedAction if the backend cannot inject the fault
    */
   fault(fault: ScenarioFault<string>, forMs?: number): Promise<void>;
-  /** Returns how many messages a fault has struck. It must be the very object that `fault` was given. */
+  /** Returns how many messages a fault has hit. It must be the very object that `fault` was given. */
   hitsOf(fault: AimedFault): number;
   /** The sides of each partition in force that names a site or a client. */
   readonly partitions: readonly (readonly (readonly string[])[])[];

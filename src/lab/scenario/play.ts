@@ -94,7 +94,7 @@ class Play {
     this.#audit = new WriteAudit(backend, this.#operations, writes, onUnchecked);
   }
 
-  /** The warnings of the lines with `block` or `hold` that have struck nothing so far. */
+  /** The warnings of the lines with `block` or `hold` that have hit nothing so far. */
   get misses(): ScenarioWarning[] {
     const missed = this.#aimed.filter(({ fault }) => this.#backend.hitsOf(fault) === 0);
     return missed.map(({ line, text }) => ({ line, text, type: "noHits" }));

@@ -24,7 +24,7 @@ export type Unchecked =
   | { readonly type: "noFollowers" }
   /** `let ... be term` ran while no node was running. */
   | { readonly type: "noTerm" }
-  /** A `block` or a `hold` has struck no message. */
+  /** A `block` or a `hold` has hit no message. */
   | { readonly type: "noHits" }
   /** A live cluster has played `power loss` as a crash. */
   | { readonly type: "onlyCrash" };

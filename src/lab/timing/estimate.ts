@@ -54,8 +54,8 @@ export function comparisonMs(settings: readonly TimingSetting[], task: Task, thr
 }
 
 /**
- * A live trial rests for about one election timeout, fails over in another, and needs some round trips to recover. With
- * sites it needs as many again, to move the leadership back.
+ * A live trial cools down for about one election timeout, fails over in another, and needs some round trips to recover.
+ * With sites it needs as many again, to move the leadership back.
  */
 export function liveCheckMs(setting: TimingSetting, task: Task): number {
   if (task.trials === 0) return 0;

@@ -6,7 +6,7 @@ import { LASTING, LiveTrialCluster } from "./live-cluster.ts";
 import { measureTiming, type TimingResult } from "./measure.ts";
 import type { MeasuredCluster, TimingTask } from "./measured-cluster.ts";
 import { clientSiteOf } from "./site-plan.ts";
-import { type LeaderFailure, type TrialFault, withRest } from "./trial.ts";
+import { type LeaderFailure, type TrialFault, withCooldown } from "./trial.ts";
 
 const LEASE_SAMPLE_MS = 5;
 /** A restarted thread takes CPU from the others while V8 compiles its code. */
@@ -67,6 +67,6 @@ class LiveTiming implements MeasuredCluster {
 
   faultOf(failure: LeaderFailure): TrialFault {
     const fault = this.trials.faultOf(failure);
-    return failure === "crash" ? withRest(fault, this.trials.time, WARM_UP_MS) : fault;
+    return failure === "crash" ? withCooldown(fault, this.trials.time, WARM_UP_MS) : fault;
   }
 }

@@ -88,7 +88,7 @@ export async function measureTiming(
     const done: Trial[] = [];
     while (done.length < (isCutShort() ? Math.min(trials, REJECTED_TRIALS) : trials)) {
       if (!(await takeLock(cluster, task, holder)) || holder.losses > 0) flaws.add("lock");
-      const trial = (await rest(cluster, task)) ? await timeFailover(cluster, task, failure, writer) : null;
+      const trial = (await coolDown(cluster, task)) ? await timeFailover(cluster, task, failure, writer) : null;
       if (trial === null) {
         flaws.add("failover");
         break;
@@ -101,7 +101,7 @@ export async function measureTiming(
   const pause = await failovers("pause", 2);
   const writer = new WritingClient(() => client.kv.put("timing", ""), cluster.trials.time);
   const siteLoss = losesSite ? await failovers("site-loss", 3, writer) : null;
-  await rest(cluster, task); // The lock is safe only when the last leader has renewed it.
+  await coolDown(cluster, task); // The lock is safe only when the last leader has renewed it.
   if (holder.losses > 0) flaws.add("lock");
   const isStableForClients = isCutShort() && !harmsClients() ? null : !harmsClients();
   const verdict = { locksLost: holder.losses, flaws: [...flaws], isStable: flaws.size === 0, isStableForClients };
@@ -124,7 +124,7 @@ const patienceMsOf = ({ setting }: TimingTask): number =>
  * Gives a new leader the time to take its lease, and a client the time to renew its own. With sites, the leader then
  * stands in `site`, or in the first one. Returns false if there is no leader then, or none in the given `site`.
  */
-async function rest({ trials }: MeasuredCluster, task: TimingTask, site?: string): Promise<boolean> {
+async function coolDown({ trials }: MeasuredCluster, task: TimingTask, site?: string): Promise<boolean> {
   const { setting, conditions } = task;
   const patienceMs = patienceMsOf(task);
   if ((await settleWithLeaderIn(trials, { patienceMs, needsLease: false }, site)) === null) return false;
@@ -179,7 +179,7 @@ async function watchAll(
 ): Promise<WatchedStates> {
   const { sites } = cluster.trials;
   const hardest = sites && hardestStateOf(sites.layout);
-  const isInPlace = await rest(cluster, task, hardest?.leader);
+  const isInPlace = await coolDown(cluster, task, hardest?.leader);
   if (!hardest) {
     const watched = await watchLeader(cluster, task, onProgress);
     return { ...watched, eachStateMs: watched.watchedMs };
@@ -193,7 +193,7 @@ async function watchAll(
   await fault?.do();
   const hard = await watchLeader(cluster, { ...task, durationMs: halfMs }, onProgress);
   await fault?.heal();
-  await rest(cluster, task);
+  await coolDown(cluster, task);
   if (hard.watchedMs < halfMs) return { ...hard, eachStateMs: 0 };
   const usual = await watchLeader(cluster, { ...task, durationMs: task.durationMs - halfMs }, (ms) =>
     onProgress(halfMs + ms),

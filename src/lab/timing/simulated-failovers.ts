@@ -21,7 +21,7 @@ export async function simulateFailovers(task: FailoversTask): Promise<Trial[]> {
   const client = await cluster.connect();
   const plan: TrialPlan = {
     fault: cluster.faultOf(task.failure),
-    // The writer rests between the faults, where its writes would only cost CPU time.
+    // The writer pauses between the faults, where its writes would only cost CPU time.
     writer: task.isIdle ? undefined : new WritingClient(() => client.kv.put("key", ""), cluster.time),
     needsLease: canHoldLease(setting.leaseMs, conditions),
     patienceMs: Math.max(PATIENCE.ms, PATIENCE.timeouts * setting.electionTimeoutMaxMs),

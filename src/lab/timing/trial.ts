@@ -101,12 +101,12 @@ export class TrialTimeout extends Error {
 
 export const isCampaignRole = (role: string): boolean => role === "preCandidate" || role === "candidate";
 
-/** Returns the same fault, with a rest after its repair. */
-export const withRest = (fault: TrialFault, time: TrialTime, restMs: number): TrialFault => ({
+/** Returns the same fault, with a cooldown after its repair. */
+export const withCooldown = (fault: TrialFault, time: TrialTime, cooldownMs: number): TrialFault => ({
   ...fault,
   async heal(leader) {
     await fault.heal(leader);
-    await time.pass(restMs);
+    await time.pass(cooldownMs);
   },
 });
 

@@ -1,5 +1,5 @@
 /**
- * Decides whether a connection to NATS is dead, without mistaking a slow line for a dead one.
+ * Decides whether a connection to NATS is dead, without mistaking a slow link for a dead one.
  *
  * A pong can wait behind incoming data, so any incoming byte counts as a sign of life. A ping can wait behind
  * outgoing data, so pings are also sent between publications, and their pongs arrive as the data drains. That leaves

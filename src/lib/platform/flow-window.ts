@@ -26,7 +26,7 @@ export interface FlowWindowOptions {
   readonly bytesMin: number;
   readonly bytesMax: number;
   /**
-   * A larger message may spend most of its delay on a line, which the gain must not multiply. Such a message raises
+   * A larger message may spend most of its delay on a link, which the gain must not multiply. Such a message raises
    * the base delay only as far as `latencyMs`, the owner's estimate for an empty message. Without an estimate, only
    * a probe trusts its delay.
    */

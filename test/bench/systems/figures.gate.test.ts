@@ -3,11 +3,11 @@ import childProcess from "node:child_process";
 import { PassThrough } from "node:stream";
 import { describe, expect, test, vi } from "vitest";
 import { benchTranslatorFor } from "../../../bench/harness/messages.ts";
-import { LongLine } from "../../../bench/systems/degraded/long-line.ts";
+import { LongLink } from "../../../bench/systems/degraded/long-link.ts";
 import { SlowSyncs } from "../../../bench/systems/degraded/slow-syncs.ts";
 import { FIGURES } from "../../../bench/systems/deployed/figures.ts";
 import * as webServers from "../../../bench/systems/deployed/web-server.ts";
-import * as lines from "../../../bench/systems/neighbours/line.ts";
+import * as links from "../../../bench/systems/neighbours/shared-link.ts";
 import { goGraft, graftTs } from "../../../bench/systems/peers/elections.ts";
 import * as natsServers from "../../../src/lab/broker/nats-server.ts";
 import { ScriptedChild, scriptProcessClusters, scriptThreadClusters } from "../scripted-cluster.ts";
@@ -119,16 +119,16 @@ describe("`degraded` shows the carried rate and the time of a put, with the dela
     replaceBuiltin(childProcess, "execFileSync", () => "");
     vi.spyOn(SlowSyncs, "absent").mockReturnValue(null);
     const delay = vi.spyOn(SlowSyncs.prototype, "delay");
-    const route = vi.spyOn(LongLine.prototype, "route").mockResolvedValue(0);
+    const route = vi.spyOn(LongLink.prototype, "route").mockResolvedValue(0);
     scriptSystems(async (deployment, routeOf) => {
       let syncMs = 0;
       delay.mockImplementation((_member, ms) => {
         syncMs = ms;
       });
       await routeOf(2, 0);
-      const line = route.mock.contexts.at(-1) as LongLine | undefined;
-      // An entry of graft-ts and its acknowledgement both take the follower's line. With etcd, only the latter does.
-      deployment.addedMs = () => syncMs + (deployment.title === "etcd" ? 1 : 2) * (line?.delayMs ?? 0);
+      const link = route.mock.contexts.at(-1) as LongLink | undefined;
+      // An entry of graft-ts and its acknowledgement both take the follower's link. With etcd, only the latter does.
+      deployment.addedMs = () => syncMs + (deployment.title === "etcd" ? 1 : 2) * (link?.delayMs ?? 0);
     });
     changeJobs({ settleSeconds: 1 });
     const run = await measure(`degraded --case ${row} --seconds 2`);
@@ -158,9 +158,9 @@ describe("`degraded` shows the carried rate and the time of a put, with the dela
 });
 
 describe("`neighbours`", () => {
-  test("shows the greedy client's rate and its share of the line, and the bystander's puts", async () => {
-    // Each line is half full in one direction, and a tenth in the other.
-    vi.spyOn(lines, "SharedLine").mockImplementation(function (bytesPerSecond) {
+  test("shows the greedy client's rate and its share of the link, and the bystander's puts", async () => {
+    // Each link is half full in one direction, and a tenth in the other.
+    vi.spyOn(links, "SharedLink").mockImplementation(function (bytesPerSecond) {
       const get = () => [0.5, 0.1].map((share) => (share * bytesPerSecond * performance.now()) / 1000);
       expect(bytesPerSecond * 8).toBe(100e6);
       return Object.defineProperty(this, "carriedBytes", { get });
@@ -200,7 +200,7 @@ describe("`neighbours`", () => {
   test.each([
     // A round of 600 gets of 200 kB takes 400 ms.
     ["reads", 4, "1500 /s", "2400 %"],
-    // A round takes 450 ms. Its value of 200 kB crosses the line once for each of 50 connections, to 200 watches.
+    // A round takes 450 ms. Its value of 200 kB crosses the link once for each of 50 connections, to 200 watches.
     ["watches", 9, "444.4 /s", "177.8 %"],
   ])("counts the operations and the bytes of greedy %s", async (kind, seconds, rate, share) => {
     scriptSystems();

@@ -10,25 +10,25 @@ import { runJob } from "../../../bench/clusters/job-process.ts";
 import { BenchRecorder } from "../../../bench/harness/record.ts";
 import { SYSTEMS } from "../../../bench/systems/deployed/turn.ts";
 import { recordNeighbours } from "../../../bench/systems/neighbours/figures.ts";
-import { SharedLine } from "../../../bench/systems/neighbours/line.ts";
+import { SharedLink } from "../../../bench/systems/neighbours/shared-link.ts";
 import { NEIGHBOURS_TURN, type NeighboursJob, type NeighboursResult } from "../../../bench/systems/neighbours/turn.ts";
 import { requestOf } from "../request.ts";
 
 test("two connections that share a throttled link get all their bytes, and together do not exceed its bandwidth", async () => {
   const sent = Buffer.from(Array.from({ length: 100_000 }, (_, at) => at % 251));
   const server = createServer((socket) => socket.end(sent)).listen(0, "127.0.0.1");
-  const line = new SharedLine(1_000_000);
+  const link = new SharedLink(1_000_000);
   onTestFinished(() => {
-    line.close();
+    link.close();
     server.close();
   });
   await once(server, "listening");
-  const port = await line.route((server.address() as AddressInfo).port);
+  const port = await link.route((server.address() as AddressInfo).port);
   const startedMs = performance.now();
   const received = await Promise.all([0, 1].map(() => buffer(connect(port, "127.0.0.1"))));
   expect(performance.now() - startedMs).toBeGreaterThan(195);
   expect(received.map((bytes) => bytes.equals(sent))).toEqual([true, true]);
-  expect(line.carriedBytes).toEqual([0, 200_000]);
+  expect(link.carriedBytes).toEqual([0, 200_000]);
 });
 
 test("the benchmark reports how much bandwidth a greedy client takes, and another client's p99 latency relative to etcd", () => {
@@ -38,7 +38,7 @@ test("the benchmark reports how much bandwidth a greedy client takes, and anothe
     harms: [],
     putsMs,
     measuredMs: 1000,
-    lineBytes: 900,
+    linkBytes: 900,
     greedy: { done: 4, bytes: 400, failed: 0, firstFailure: null },
     ...more,
   });
@@ -83,7 +83,7 @@ test.for(["graft-ts", "etcd"] as const)(
     await runJob<NeighboursResult>(NEIGHBOURS_TURN, job, signal, (result) => results.push(result));
     expect(results).toHaveLength(1);
     expect(results[0]?.putsMs.length).toBeGreaterThan(0);
-    expect(results[0]?.lineBytes).toBeGreaterThan(0);
+    expect(results[0]?.linkBytes).toBeGreaterThan(0);
     expect(results[0]?.greedy).not.toBeNull();
   },
 );

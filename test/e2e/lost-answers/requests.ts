@@ -9,7 +9,7 @@ import { connectOperator, type Operator } from "../../../src/lib/operations/mana
 import { withResolvers } from "../../../src/lib/platform/with-resolvers.ts";
 import { eventually } from "../../support/eventually.ts";
 import { leaseHolder } from "../own-cluster.ts";
-import type { IsRequest } from "./line.ts";
+import type { IsRequest } from "./proxy-link.ts";
 import type { Site } from "./site.ts";
 
 export interface Caller {

@@ -1,4 +1,4 @@
-/** A cluster on a real nats-server, whose user `caller` connects through a `Line` and can lose its permissions. */
+/** A cluster on a real nats-server, whose user `caller` connects through a `ProxyLink` and can lose its permissions. */
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
@@ -11,7 +11,7 @@ import { connectOperator } from "../../../src/lib/operations/manage/operator.ts"
 import { eventually } from "../../support/eventually.ts";
 import { STEADY } from "../../support/live-cluster.ts";
 import { leaseHolder } from "../own-cluster.ts";
-import { Line } from "./line.ts";
+import { ProxyLink } from "./proxy-link.ts";
 
 export interface Denied {
   readonly publish?: readonly string[];
@@ -43,28 +43,30 @@ export async function startSite(size: number, onEnd: (cleanUp: () => unknown) =>
   const server = closedAtEnd(await startNatsServer({ configuration: `include "../${basename(folder)}/users.conf"\n` }));
   const login = (user: string, servers = server.url) => ({ servers, user, pass: "pw" });
 
-  async function start(id: string, user: string, line: Line, how: { size: number } | { join: true }) {
+  async function start(id: string, user: string, link: ProxyLink, how: { size: number } | { join: true }) {
     const formation = "size" in how ? { cluster: { name: "zy", ...how } } : { cluster: { name: "zy" }, ...how };
-    const own = { ...formation, dataDir: join(folder, id), nats: login(user, line.url) };
+    const own = { ...formation, dataDir: join(folder, id), nats: login(user, link.url) };
     const node = closedAtEnd(await startNode({ ...own, thread: "same", timing: STEADY, logLevel: "silent" }));
     node.on("error", () => {}); // A removed node stops with NODE_REMOVED.
     return node;
   }
 
-  const lines = await Promise.all(Array.from({ length: size }, async () => closedAtEnd(await Line.to(server.port))));
-  const nodes = await Promise.all(lines.map((line, at) => start(`n${at + 1}`, "admin", line, { size })));
+  const links = await Promise.all(
+    Array.from({ length: size }, async () => closedAtEnd(await ProxyLink.to(server.port))),
+  );
+  const nodes = await Promise.all(links.map((link, at) => start(`n${at + 1}`, "admin", link, { size })));
   await leaseHolder(nodes);
   const admin = { ...login("admin"), cluster: "zy", name: "admin", callTimeoutMs: 30_000 };
-  const line = closedAtEnd(await Line.to(server.port));
+  const link = closedAtEnd(await ProxyLink.to(server.port));
   return {
     nodes,
-    line,
+    link,
     closedAtEnd,
-    caller: { ...login("caller", line.url), cluster: "zy", name: "caller", callTimeoutMs: 6000 },
+    caller: { ...login("caller", link.url), cluster: "zy", name: "caller", callTimeoutMs: 6000 },
     graft: closedAtEnd(await connect({ ...admin, ttlMs: 60_000 })),
     operator: closedAtEnd(await connectOperator(admin)),
     members: closedAtEnd(await connectMembers(admin)).client,
-    joinAsCaller: (id: string) => start(id, "caller", line, { join: true }),
+    joinAsCaller: (id: string) => start(id, "caller", link, { join: true }),
 
     /** Reloads the server, so that these subjects, and no others, are forbidden to the caller. */
     async deny(denied: Denied) {
@@ -81,7 +83,7 @@ export async function startSite(size: number, onEnd: (cleanUp: () => unknown) =>
         if (at === -1) throw new Error("no node leads");
         return at;
       });
-      lines[leader].close();
+      links[leader].close();
     },
   };
 }

@@ -23,31 +23,31 @@ const FORBIDDEN = { "the reply subject": REPLIES, "the request's subject": REQUE
 interface Loss {
   readonly name: string;
   readonly size?: number;
-  /** Strikes when the change has been made, and the caller still waits. */
-  strike(site: Site, caller: Caller): unknown;
+  /** Hits when the change has been made, and the caller still waits. */
+  hit(site: Site, caller: Caller): unknown;
 }
 
 const LOSSES: readonly Loss[] = [
   ...Object.entries(FORBIDDEN).map(([what, denied]) => ({
     name: `a reload forbids ${what}`,
-    strike: (site: Site) => site.deny(denied),
+    hit: (site: Site) => site.deny(denied),
   })),
   {
     name: "the connection ends",
-    strike({ line }) {
-      line.endConnections();
-      line.deliverAnswers();
+    hit({ link }) {
+      link.endConnections();
+      link.deliverAnswers();
     },
   },
   {
     name: "the leader dies",
     size: 3,
-    async strike(site) {
+    async hit(site) {
       await site.killLeader();
-      site.line.deliverAnswers();
+      site.link.deliverAnswers();
     },
   },
-  { name: "the caller closes", strike: (_, caller) => void caller.close() },
+  { name: "the caller closes", hit: (_, caller) => void caller.close() },
 ];
 
 const outcomeOf = (call: Promise<unknown>): Promise<string> =>
@@ -63,19 +63,19 @@ const siteFor = ({ onTestFinished }: TestContext, ...needs: { readonly size?: nu
 
 async function open(site: Site, row: Pick<Row, "open">): Promise<Caller> {
   const caller = site.closedAtEnd(await row.open(site));
-  site.closedAtEnd({ close: () => site.line.deliverAnswers() });
+  site.closedAtEnd({ close: () => site.link.deliverAnswers() });
   return caller;
 }
 
-/** Lets the call make its change, drops the answer, and lets the loss strike. */
+/** Lets the call make its change, drops the answer, and causes the loss. */
 async function callWith(loss: Loss, site: Site, caller: Caller): Promise<{ outcome: Promise<string> }> {
   await caller.warmUp();
-  site.line.dropAnswersAfter(caller.isRequest);
+  site.link.dropAnswersAfter(caller.isRequest);
   const outcome = outcomeOf(caller.call());
   await eventually(async () => {
-    if (!site.line.hasSent || !(await caller.isMade())) throw new Error("the change has not been made");
+    if (!site.link.hasSent || !(await caller.isMade())) throw new Error("the change has not been made");
   });
-  await loss.strike(site, caller);
+  await loss.hit(site, caller);
   return { outcome };
 }
 
@@ -156,7 +156,7 @@ describe.skipIf(natsServerMissing).concurrent(`a change whose answer is lost${sk
         context.expect(await hasChanged(site, caller)).toBe(false);
       });
 
-    for (const loss of [...LOSSES, { name: "a reload forbids only writes", strike: (site: Site) => site.deny(WRITES) }])
+    for (const loss of [...LOSSES, { name: "a reload forbids only writes", hit: (site: Site) => site.deny(WRITES) }])
       test(`runs its work only if it succeeds, and is released before its lease ends, if ${loss.name}`, async (context) => {
         const site = await siteFor(context, loss);
         let runs = 0;
@@ -166,7 +166,7 @@ describe.skipIf(natsServerMissing).concurrent(`a change whose answer is lost${sk
         );
         const outcome = await (await callWith(loss, site, caller)).outcome;
         context.expect(outcome).toBeOneOf(["done", "TIMED_OUT", "NATS_REFUSED", "CLIENT_CLOSED"]);
-        site.line.deliverAnswers();
+        site.link.deliverAnswers();
         await site.deny({});
         await eventually(async () => context.expect(await caller.isMade()).toBe(false));
         context.expect(runs).toBe(outcome === "done" ? 1 : 0);

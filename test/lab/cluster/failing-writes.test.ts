@@ -1,4 +1,4 @@
-/** Tests what `failNextWrite` costs a client whose writes it does not strike. */
+/** Tests what `failNextWrite` costs a client whose writes it does not hit. */
 import { expect, onTestFinished, test, vi } from "vitest";
 import { FailingWrites } from "../../../src/lab/cluster/clients/failing-writes.ts";
 import { FaultySession } from "../../../src/lab/cluster/clients/faulty-session.ts";
@@ -9,7 +9,7 @@ test.each([
   ["submit", (session, command) => session.submit({ command })],
 ])("a command that is sent with %s is decoded only while a fault waits for it", async (_, send) => {
   const writes = new FailingWrites();
-  writes.onStruck = vi.fn();
+  writes.onHit = vi.fn();
   const inner = { execute: async () => "done", submit: async () => "done" };
   const session = new FaultySession({ inner, takeWriteFault: (decode) => writes.take("web", decode) } as never);
   const command = encodeCall("command", "add", 1);
@@ -22,5 +22,5 @@ test.each([
   writes.add("web", { executed: false, key: null });
   await expect(send(session, command)).rejects.toMatchObject({ code: "UNCERTAIN" });
   expect(parse).toHaveBeenCalledWith(Buffer.from(command).toString());
-  expect(writes.onStruck).toHaveBeenCalledWith("web", { type: "command", name: "add" }, false);
+  expect(writes.onHit).toHaveBeenCalledWith("web", { type: "command", name: "add" }, false);
 });

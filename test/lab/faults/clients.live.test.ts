@@ -110,7 +110,7 @@ test("failNextWrite fails one write, before or after its execution, and affects 
   await worker.kv.put("healed", "1");
 });
 
-test("failNextWrite with a key strikes only a write that changes that key, and the timeline names the write", async () => {
+test("failNextWrite with a key hits only a write that changes that key, and the timeline names the write", async () => {
   const { cluster, worker, faults } = await start(LONG_TTL_MS);
   const { kv } = worker;
   const key = "订单/17";

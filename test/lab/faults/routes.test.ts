@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { type BrokerSubscription, Router } from "../../../src/lab/broker/router.ts";
 import { countIn, HELD_BYTES_MAX, newHitCounter } from "../../../src/lab/faults/hits.ts";
-import type { BrokenLine, Partition } from "../../../src/lab/faults/routes.ts";
+import type { BrokenLink, Partition } from "../../../src/lab/faults/routes.ts";
 import { Rng } from "../../../src/lab/rng.ts";
 import { SimulatedBroker } from "../../../src/lab/simulator/environment/broker.ts";
 import { EventLoop } from "../../../src/lab/simulator/environment/event-loop.ts";
@@ -27,7 +27,7 @@ interface Network {
   pass(ms: number): Promise<unknown>;
   connect(host: string, site: string | null): Connection;
   partition(...sides: string[][]): () => void;
-  readonly broken: BrokenLine[];
+  readonly broken: BrokenLink[];
 }
 
 const firstWord = (bytes: Uint8Array): string => Buffer.from(bytes.subarray(0, 20)).toString().split(" ")[0];
@@ -36,9 +36,9 @@ function embeddedNetwork(): Network & { router: Router; partitions: Set<Partitio
   const router = new Router(100, () => 0);
   router.routes.setSites(LAYOUT);
   const partitions = new Set<Partition>();
-  const broken: BrokenLine[] = [];
+  const broken: BrokenLink[] = [];
   const disconnects = new Map<string, () => void>();
-  router.routes.onBroken = (line) => broken.push(line) && "client" in line && disconnects.get(line.client)();
+  router.routes.onBroken = (link) => broken.push(link) && "client" in link && disconnects.get(link.client)();
   let lastId = 0;
   return {
     router,
@@ -112,8 +112,8 @@ function simulatedNetwork(): Network & { broker: SimulatedBroker } {
   const broker = new SimulatedBroker({ loop, rng, conditions, onDelivery: nothing });
   broker.disconnectEvents = { areSent: true, lateMs: 0.2 };
   broker.sites.set(LAYOUT);
-  const broken: BrokenLine[] = [];
-  broker.sites.onBroken = (line) => broken.push(line);
+  const broken: BrokenLink[] = [];
+  broker.sites.onBroken = (link) => broken.push(link);
   return {
     broker,
     broken,
@@ -155,7 +155,7 @@ async function twoSites(network: Network) {
   return { eu, us, unsubscribe, isKnown };
 }
 
-/** With what each message costs besides its payload, 64 of these exceed the limit of a line. */
+/** With what each message costs besides its payload, 64 of these exceed the limit of a link. */
 function flood(from: Connection, subject: string, count = HELD_BYTES_MAX / MIB): void {
   for (let sent = 0; sent < count; sent++) from.publish(subject, LARGE);
 }
@@ -258,7 +258,7 @@ describe.each([
     expect(local.log).toHaveLength(20);
   });
 
-  test("at its limit a line between sites breaks: it loses all until it heals, and no connection ends", async () => {
+  test("at its limit a link between sites breaks: it loses all until it heals, and no connection ends", async () => {
     const network = newNetwork();
     const { eu, us } = await twoSites(network);
     const heal = network.partition(["eu"], ["us", "asia"]);
@@ -277,7 +277,7 @@ describe.each([
     expect(network.broken).toEqual([{ between: [["eu"], ["us", "asia"]] }]);
   });
 
-  test("a flood from an isolated site costs the other sites nothing, not even what another line holds", async () => {
+  test("a flood from an isolated site costs the other sites nothing, not even what another link holds", async () => {
     const network = newNetwork();
     const { eu, us } = await twoSites(network);
     const asia = network.connect("far", "asia");
@@ -319,7 +319,7 @@ describe.each([
     expect([api.log, web.log, sender.log]).toEqual([["dropped"], ["kept"], []]);
   });
 
-  test("a client on the side of a site keeps its connection when the line breaks", async () => {
+  test("a client on the side of a site keeps its connection when the link breaks", async () => {
     const network = newNetwork();
     const { eu: web } = await twoSites(network);
     network.partition(["eu", "web"], ["us"]);
@@ -338,7 +338,7 @@ describe.each([
   });
 });
 
-test("a partition counts each message that it stops once, and those that a broken line has lost", async () => {
+test("a partition counts each message that it stops once, and those that a broken link has lost", async () => {
   const network = embeddedNetwork();
   const { eu } = await twoSites(network);
   eu.publish("a", "under way");

@@ -1,4 +1,4 @@
-/** Sites, and partitions that name sites or clients, on real clusters. routes.test.ts has the rules of the lines. */
+/** Sites, and partitions that name sites or clients, on real clusters. routes.test.ts has the rules of the links. */
 import { expect, onTestFinished, test, vi } from "vitest";
 import { startCluster } from "../../../src/lab/cluster/cluster.ts";
 import { connectLine, RawClient } from "../../conformance/raw-client.ts";
@@ -99,7 +99,7 @@ test("add puts a node into the given site or else the emptiest, and a folder wit
   await expect(startCluster({ sites: { eu: 2, us: 2 }, dataDir })).rejects.toMatchObject(invalid("dataDir"));
 });
 
-test("a flood in an isolated site breaks its line and ends no connection, and a new node avoids that site", async () => {
+test("a flood in an isolated site breaks its link and ends no connection, and a new node avoids that site", async () => {
   const { cluster, leader, events, event } = await faultBench({ sites: SITES });
   const [far, near] = Object.keys(SITES).filter((site) => !cluster.site(site).nodeIds.includes(leader));
   const connectIn = async (site: string, lines = "") => {
@@ -118,7 +118,7 @@ test("a flood in an isolated site breaks its line and ends no connection, and a 
   await cluster.site(far).isolate({ forMs: null });
   await flood();
   await event(({ type }) => type === "lineBroke");
-  expect(cluster.timeline()).toMatch(new RegExp(`the line between \\[${far}\\] and .* broke`));
+  expect(cluster.timeline()).toMatch(new RegExp(`the link between \\[${far}\\] and .* broke`));
   expect(cluster.faults[0].hits).toBeGreaterThanOrEqual(64);
 
   await cluster.remove(cluster.site(far).nodeIds[0]);

@@ -109,7 +109,7 @@ test.each([
   expect(await play(lines)).toMatchObject({ failure: null, warnings: [] });
 });
 
-test("a block that ends before its message is sent gets a warning, although a later one strikes", async () => {
+test("a block that ends before its message is sent gets a warning, although a later one hits", async () => {
   const { warnings } = await play(
     "wait 1s; block AppendEntries for 1ms; wait 1s; block AppendEntries to follower; put a 1",
   );

@@ -1,6 +1,6 @@
 /** A client that makes many or large calls over a slow connection. */
 import { expect, test } from "vitest";
-import { newLine } from "../../../src/lab/simulator/environment/line.ts";
+import { newHostLink } from "../../../src/lab/simulator/environment/host-link.ts";
 import { CLUSTER_NAME } from "../../../src/lab/simulator/scenario/environment.ts";
 import { QUEUE_BYTES_MAX } from "../../../src/lib/client/session/send-limits.ts";
 import { follow, hold, simulated } from "./simulated.ts";
@@ -12,7 +12,7 @@ const codes = async (calls: Promise<unknown>[]) =>
 test(
   "over a slow link, writes that together take four call timeouts all succeed without being resent, and the client keeps its lock",
   simulated(async (sim) => {
-    const client = sim.client({ line: newLine(100_000) });
+    const client = sim.client({ hostLink: newHostLink(100_000) });
     const holder = hold(client, "import");
     await sim.until(() => holder.grant);
     expect(await codes(times(200, (at) => client.kv.put(`k/${at}`, new Uint8Array(10_000))))).toEqual(new Set(["ok"]));
@@ -25,7 +25,7 @@ test(
 test(
   "close waits for queued writes for as long as the cluster answers them",
   simulated(async (sim) => {
-    const client = sim.client({ line: newLine(100_000) });
+    const client = sim.client({ hostLink: newHostLink(100_000) });
     const writes = codes(times(120, () => client.kv.put("k", new Uint8Array(10_000))));
     await client.close();
     expect(await writes).toEqual(new Set(["ok"]));
@@ -35,7 +35,7 @@ test(
 test(
   "over a slow link, many large reads after many small ones all succeed without being repeated, and the client keeps its lock",
   simulated(async (sim) => {
-    const client = sim.client({ line: newLine(100_000) });
+    const client = sim.client({ hostLink: newHostLink(100_000) });
     await sim.client().kv.put("large", new Uint8Array(10_000));
     const holder = hold(client, "export");
     await Promise.all(times(300, () => client.kv.get("absent")));
@@ -49,7 +49,7 @@ test(
 test(
   "a value whose transfer takes longer than the attempt timeout is not sent again",
   simulated(async (sim) => {
-    const client = sim.client({ line: newLine(100_000) });
+    const client = sim.client({ hostLink: newHostLink(100_000) });
     await client.kv.put("k", new Uint8Array(250_000));
     expect((await client.kv.get("k"))?.value.length).toBe(250_000);
     await sim.sleep(3000);
@@ -60,7 +60,7 @@ test(
 test(
   "when the cluster stops answering, all queued calls fail within one call timeout, with errors that name the cluster",
   simulated(async (sim) => {
-    const { kv } = sim.client({ line: newLine(100_000), callTimeoutMs: 2000 });
+    const { kv } = sim.client({ hostLink: newHostLink(100_000), callTimeoutMs: 2000 });
     await kv.put("large", new Uint8Array(10_000));
     const calls = times(400, (at) => (at % 2 === 0 ? kv.get("large") : kv.put("k", new Uint8Array(10_000))));
     let answeredMs = 0;
@@ -161,7 +161,7 @@ test(
     const { kv } = sim.client();
     const value = new Uint8Array(150_000);
     for (let at = 0; at < 8; at++) await kv.put(`a/${at}`, value);
-    const seen = follow(sim.client({ line: newLine(12_500_000) }), "a/");
+    const seen = follow(sim.client({ hostLink: newHostLink(12_500_000) }), "a/");
     for (let writes = 0; seen.state.size === 0; writes++) {
       expect(writes).toBeLessThan(100);
       await Promise.all([kv.put(`a/${writes % 2}`, value), sim.sleep(10)]);
@@ -174,7 +174,7 @@ test(
   "a watch with few changes gets them promptly while busy watches of the same client have fallen far behind",
   simulated(async (sim) => {
     const writer = sim.client();
-    const client = sim.client({ line: newLine(1_000_000) });
+    const client = sim.client({ hostLink: newHostLink(1_000_000) });
     const [first, second, quiet] = ["busy/0", "busy/1", "quiet/"].map((prefix) => follow(client, prefix));
     await sim.sleep(1000);
     const startMs = sim.now;

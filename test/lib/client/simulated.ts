@@ -3,7 +3,7 @@ import { expect } from "vitest";
 import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
 import { Checkers } from "../../../src/lab/simulator/environment/checkers.ts";
 import { Host } from "../../../src/lab/simulator/environment/host.ts";
-import type { Line } from "../../../src/lab/simulator/environment/line.ts";
+import type { HostLink } from "../../../src/lab/simulator/environment/host-link.ts";
 import { cutLink } from "../../../src/lab/simulator/environment/link-conditions.ts";
 import { CLUSTER_NAME, ScenarioEnvironment } from "../../../src/lab/simulator/scenario/environment.ts";
 import type { LockOptions } from "../../../src/lib/client/claims/lock-arguments.ts";
@@ -21,7 +21,7 @@ interface ClientOptions
   callTimeoutMs?: number;
   releaseOnDisconnect?: boolean;
   clockRate?: number;
-  line?: Line;
+  hostLink?: HostLink;
 }
 
 export class Simulation {
@@ -70,11 +70,11 @@ export class Simulation {
     return this.environment.checkers.ledger.lastIndex;
   }
 
-  client({ line, ...options }: ClientOptions = {}) {
+  client({ hostLink, ...options }: ClientOptions = {}) {
     const { loop, broker, rng } = this.environment;
     const name = `c${++this.#clients}`;
     const host = new Host({ loop, clockRate: options.clockRate ?? 1, onTurn: () => undefined });
-    const link = broker.connect(name, host, line);
+    const link = broker.connect(name, host, hostLink);
     const traffic = countTraffic(link);
     const random = rng.fork(name);
     const graft = graftOver({

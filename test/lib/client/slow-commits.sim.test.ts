@@ -1,6 +1,6 @@
 /** A client distinguishes slow commits from a slow connection. */
 import { expect, test } from "vitest";
-import { newLine } from "../../../src/lab/simulator/environment/line.ts";
+import { newHostLink } from "../../../src/lab/simulator/environment/host-link.ts";
 import { times } from "../../../src/lab/workload/greedy/load-client.ts";
 import { hold, simulated } from "./simulated.ts";
 
@@ -36,12 +36,12 @@ test.each([1200, 3000, 4500])(
 test(
   "clients that saturate a shared link keep its queue short enough that another client on that link keeps its lock",
   simulated(async (sim) => {
-    const line = newLine(100_000);
-    const holder = hold(sim.client({ line }), "import");
+    const hostLink = newHostLink(100_000);
+    const holder = hold(sim.client({ hostLink }), "import");
     await sim.until(() => holder.grant);
     const write = async (at: number) => {
       await sim.sleep(1500 * at);
-      const { kv } = sim.client({ line });
+      const { kv } = sim.client({ hostLink });
       await Promise.all(times(150, () => kv.put("k", new Uint8Array(4000))));
     };
     await Promise.all(times(5, write));

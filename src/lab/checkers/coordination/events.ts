@@ -2,7 +2,7 @@
  * What clients report to the coordination checkers. Events are plain JSON, so they can come from other processes and
  * in any order. `atMs` is real time on one clock that all reporters share.
  *
- * A claim is one attempt to hold a lock, a place in a semaphore, a leadership or the work of `once`. Its id is unique
+ * A claim is one attempt to hold a lock, a slot in a semaphore, a leadership or the work of `once`. Its id is unique
  * in a run, and it is granted at most once. Each value is put to a key by only one call.
  */
 

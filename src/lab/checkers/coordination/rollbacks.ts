@@ -17,7 +17,7 @@ import { isWatchBatch } from "./watches.ts";
 
 type Overlaps = (fromMs: number, untilMs: number) => boolean;
 
-/** A client gives a stream up after its 3 s, its longest retry timeout of 4 s, and an allowance for a slow line. */
+/** A client gives a stream up after its 3 s, its longest retry timeout of 4 s, and an allowance for a slow link. */
 const STREAM_MS_MAX = 10_000;
 
 /** `events` are sorted by time. */

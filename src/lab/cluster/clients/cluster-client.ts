@@ -57,7 +57,7 @@ export class ClusterClient {
 
   /**
    * Ends the client's lease without telling it, as if its process had been frozen. Its work goes on while a successor
-   * starts, and its fenced writes are refused. Each call strikes the clients of this name that are open at that moment.
+   * starts, and its fenced writes are refused. Each call hits the clients of this name that are open at that moment.
    * @example await cluster.client("worker").pause();
    */
   pause(forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {

@@ -2,7 +2,7 @@
  * The named clients of a cluster, as the targets of faults. A fault hits all clients of one name, but a pause hits
  * only those that are open when it begins.
  *
- * The embedded broker slows a line itself, so that it works for any process. With another server, the line is
+ * The embedded broker slows a link itself, so that it works for any process. With another server, the delay is
  * part of the client's link.
  */
 
@@ -19,12 +19,12 @@ import { GatedLink } from "../../faults/gated-link.ts";
 import type { HitCounter } from "../../faults/hits.ts";
 import type { Partition, Side } from "../../faults/routes.ts";
 import { isNodeId, siteNamesOf } from "../../faults/sites.ts";
-import { SlowLine } from "../../faults/slow-line.ts";
+import { SlowLink } from "../../faults/slow-link.ts";
 import { allOrFirstError } from "../all.ts";
 import { withPrintableNames } from "../faults/check-partition.ts";
 import type { FaultyClients } from "../faults/faulty-cluster.ts";
 import type { CheckedOptions } from "../options.ts";
-import { BrokerLines } from "./broker-lines.ts";
+import { BrokerLinks } from "./broker-links.ts";
 import { FailingWrites } from "./failing-writes.ts";
 import { FaultySession } from "./faulty-session.ts";
 
@@ -39,13 +39,13 @@ type NamedOptions = ConnectOptions & { readonly name: string; readonly servers: 
 interface OpenClient {
   readonly name: string;
   readonly session: FaultySession;
-  readonly line: SlowLine;
-  /** The pauses that have struck this client and have not ended. */
+  readonly slowLink: SlowLink;
+  /** The pauses that have hit this client and have not ended. */
   pauses: readonly ActiveFault[];
 }
 
 export class ClusterClients implements FaultyClients {
-  readonly brokerLines = new BrokerLines();
+  readonly brokerLinks = new BrokerLinks();
   readonly failingWrites = new FailingWrites();
   readonly isEmbedded: boolean;
   readonly #clusterName: string;
@@ -76,9 +76,9 @@ export class ClusterClients implements FaultyClients {
   ): Promise<Graft> {
     const { name } = options;
     const assemble = (given: GraftOverDeps): Graft => {
-      const line = new SlowLine();
-      line.setDelay(this.#delays.get(name) ?? 0);
-      const send = (arrive: () => void): void => line.send(arrive);
+      const slowLink = new SlowLink();
+      slowLink.setDelay(this.#delays.get(name) ?? 0);
+      const send = (arrive: () => void): void => slowLink.send(arrive);
       const link = this.isEmbedded ? given.link : new GatedLink(given.link, { input: send, output: send });
       const deps = graftDepsOver({ ...given, link });
       const session = new FaultySession({
@@ -86,7 +86,7 @@ export class ClusterClients implements FaultyClients {
         revoke: (id) => revokeLease({ ...options, servers: nearServers }, given, id, this.#ending),
         takeWriteFault: (decode) => this.failingWrites.take(name, decode),
       });
-      const client: OpenClient = { name, session, line, pauses: [] };
+      const client: OpenClient = { name, session, slowLink, pauses: [] };
       this.#open.add(client);
       return new Graft({
         ...deps,
@@ -108,7 +108,7 @@ export class ClusterClients implements FaultyClients {
   /** The names of the open clients of `Cluster.connect`, and of all that have connected to the embedded broker. */
   get names(): readonly string[] {
     const isClient = (one: string): boolean => one !== "" && one !== REVOKER && !this.#nodeConnection.test(one);
-    return [...new Set([...this.#openNames, ...this.brokerLines.names.filter(isClient)])];
+    return [...new Set([...this.#openNames, ...this.brokerLinks.names.filter(isClient)])];
   }
 
   get #openNames(): readonly string[] {
@@ -119,10 +119,10 @@ export class ClusterClients implements FaultyClients {
    * Only a client of `Cluster.connect` has a session that the lab can reach.
    * @throws GraftError INVALID_OPTION, with the names that exist
    */
-  check(name: string, part: "line" | "session"): void {
-    const known = part === "line" ? this.names : this.#openNames;
+  check(name: string, part: "link" | "session"): void {
+    const known = part === "link" ? this.names : this.#openNames;
     if (known.includes(name)) return;
-    const kind = part === "line" ? "a client that has connected" : "an open client of cluster.connect({ name })";
+    const kind = part === "link" ? "a client that has connected" : "an open client of cluster.connect({ name })";
     const names = known.slice(0, NAMES_SHOWN_MAX).join(", ");
     throw withPrintableNames(invalidOption("client", name, `the name of ${kind} (${names || "there is none"})`));
   }
@@ -137,7 +137,7 @@ export class ClusterClients implements FaultyClients {
     await allOrFirstError(clients.map(({ session }) => session.pause()));
   }
 
-  /** The delays of one name add up. A client resumes when the last pause that has struck it has ended. */
+  /** The delays of one name add up. A client resumes when the last pause that has hit it has ended. */
   async setFaults(
     faults: readonly ActiveFault[],
     counterOf: (active: ActiveFault) => HitCounter | undefined,
@@ -150,7 +150,7 @@ export class ClusterClients implements FaultyClients {
     }
     this.#delays = delays;
     for (const client of this.#open) {
-      client.line.setDelay(delays.get(client.name) ?? 0);
+      client.slowLink.setDelay(delays.get(client.name) ?? 0);
       client.pauses = client.pauses.filter((pause) => faults.includes(pause));
       if (client.pauses.length === 0) client.session.resume();
     }
@@ -160,7 +160,7 @@ export class ClusterClients implements FaultyClients {
       if (fault.type !== "partition" || fault.holds !== true || counter === undefined) return [];
       return [{ sides: fault.sides.map((side) => this.#sideOf(side)), counter }];
     });
-    await this.brokerLines.setFaults({ delays, partitions });
+    await this.brokerLinks.setFaults({ delays, partitions });
   }
 
   /** The broker knows a client by its name, and a node by the names of its two connections. */

@@ -1,4 +1,4 @@
-/** The faults of `failNextWrite` that have not struck yet, and the writes that they can strike. */
+/** The faults of `failNextWrite` that have not hit yet, and the writes that they can hit. */
 import { isKvFormat } from "../../../lib/service/ports/store.ts";
 import { decodeCall } from "../../../lib/service/typed-machine/format.ts";
 import { textOf } from "../../../lib/store/keys/bytes.ts";
@@ -7,7 +7,7 @@ import { extendedCommands } from "../../../lib/wire/store-codec.ts";
 
 export interface WriteFault {
   readonly executed: boolean;
-  /** With null, the fault strikes any write. */
+  /** With null, the fault hits any write. */
   readonly key: string | null;
 }
 
@@ -37,7 +37,7 @@ const changes = (write: ClientWrite, key: string): boolean =>
 export class FailingWrites {
   /** By the name of a client, oldest first. */
   readonly #faults = new Map<string, WriteFault[]>();
-  onStruck: (client: string, write: ClientWrite, executed: boolean) => void = () => undefined;
+  onHit: (client: string, write: ClientWrite, executed: boolean) => void = () => undefined;
 
   add(client: string, fault: WriteFault): void {
     this.#faults.set(client, [...(this.#faults.get(client) ?? []), fault]);
@@ -54,7 +54,7 @@ export class FailingWrites {
     const fault = faults.find(({ key }) => key === null || changes(write, key));
     if (fault === undefined) return null;
     faults.splice(faults.indexOf(fault), 1);
-    this.onStruck(client, write, fault.executed);
+    this.onHit(client, write, fault.executed);
     return fault;
   }
 

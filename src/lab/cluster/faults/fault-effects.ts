@@ -68,10 +68,7 @@ export class FaultEffects {
     else await broker.freeze(longestMs(pauses));
   }
 
-  async strikeClients(
-    active: ActiveFault,
-    { client, how }: Extract<Fault<NodeId>, { type: "ofClient" }>,
-  ): Promise<void> {
+  async hitClients(active: ActiveFault, { client, how }: Extract<Fault<NodeId>, { type: "ofClient" }>): Promise<void> {
     if (how.type !== "pause") return this.settleClients();
     if (this.#list.has(active) && !this.#closing.aborted) await this.#cluster.clients.pause(client, active);
   }

@@ -59,8 +59,8 @@ export class FaultInjector {
   readonly #ending = new AbortController();
   /** The work of faults that are being activated or are ending, with those faults. */
   readonly #underWay = new Map<Promise<void>, readonly ActiveFault[]>();
-  /** The listed faults whose `#strike` is still to come. */
-  readonly #aboutToStrike = new WeakSet<ActiveFault>();
+  /** The listed faults whose `#hit` is still to come. */
+  readonly #aboutToHit = new WeakSet<ActiveFault>();
   /** For each crash that a torn write has turned into, the id of the original fault. */
   readonly #tornIds = new WeakMap<ActiveFault, number>();
 
@@ -167,10 +167,10 @@ export class FaultInjector {
   }
 
   async #activate(begun: readonly ActiveFault[]): Promise<void> {
-    for (const active of begun) this.#aboutToStrike.add(active);
+    for (const active of begun) this.#aboutToHit.add(active);
     try {
       await this.#effects.distribute();
-      await allOrFirstError(begun.map((active) => this.#strike(active)));
+      await allOrFirstError(begun.map((active) => this.#hit(active)));
     } catch (error) {
       await this.#end(begun).catch(() => undefined);
       throw error;
@@ -200,7 +200,7 @@ export class FaultInjector {
       const leftMs = endsAtMs === null ? null : Math.max(1, endsAtMs - Date.now());
       const crash = this.#begin({ type: "crash", nodes: [id] }, leftMs);
       this.#tornIds.set(crash, tornId);
-      this.#awaited([crash], this.#strike(crash)).catch(() => undefined);
+      this.#awaited([crash], this.#hit(crash)).catch(() => undefined);
     }
     // The node's next instance must not tear a write too.
     this.#effects.distribute().catch(() => undefined);
@@ -257,10 +257,10 @@ export class FaultInjector {
 
   /**
    * A node that is starting again is no longer down because of an earlier fault, so only the new one keeps it down.
-   * That does not apply to a node that runs because the earlier fault has not struck yet.
+   * That does not apply to a node that runs because the earlier fault has not hit yet.
    */
   #replaces(later: Fault<NodeId>, earlier: ActiveFault): boolean {
-    if (!takesDown(later) || !takesDown(earlier.fault) || this.#aboutToStrike.has(earlier)) return false;
+    if (!takesDown(later) || !takesDown(earlier.fault) || this.#aboutToHit.has(earlier)) return false;
     const [id = ""] = nodesOf(later);
     const node = faultyNodeOrNull(this.#cluster, id);
     return nodesOf(earlier.fault).includes(id) && node?.running === true && !node.isDismissed;
@@ -273,10 +273,10 @@ export class FaultInjector {
   }
 
   /** Applies the effects that the workers cannot apply themselves. */
-  async #strike(active: ActiveFault): Promise<void> {
-    this.#aboutToStrike.delete(active);
+  async #hit(active: ActiveFault): Promise<void> {
+    this.#aboutToHit.delete(active);
     const { fault } = active;
-    if (fault.type === "ofClient") return this.#effects.strikeClients(active, fault);
+    if (fault.type === "ofClient") return this.#effects.hitClients(active, fault);
     if (reachesClients(fault)) return this.#effects.settleClients();
     if (isOfBroker(fault)) return this.#effects.settleBroker();
     if (fault.type === "pause") return this.#effects.refreeze(fault.nodes);

@@ -100,11 +100,11 @@ export class RunTimeline {
   }
 
   /** Records a fault that is done at once, and therefore causes no event. */
-  struck(fault: string): void {
+  faultHit(fault: string): void {
     this.#note((translate) => translate("line.faultBegan", { fault: printable(fault) }));
   }
 
-  /** Records the write that `failNextWrite` has struck. */
+  /** Records the write that `failNextWrite` has hit. */
   writeFailed(client: string, write: ClientWrite, executed: boolean): void {
     const key = executed ? "timeline.writeFailed.executed" : "timeline.writeFailed.notExecuted";
     this.#note((translate) => printable(translate(key, { client, write: writeText(translate, write) })));

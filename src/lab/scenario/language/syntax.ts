@@ -26,7 +26,7 @@ export interface Statement {
   readonly action: Action;
   /** "simulator" if the statement needs virtual time, or null if any backend can play it. */
   readonly only: "simulator" | null;
-  /** Set by `try` before `block` or `hold`: the fault is a precaution, and need not strike a message. */
+  /** Set by `try` before `block` or `hold`: the fault is a precaution, and need not hit a message. */
   readonly mayMiss?: true;
 }
 

@@ -20,11 +20,11 @@ const WEIGHTS: Readonly<Record<SimulatedFault, number>> = {
 /** The mean time between two faults. */
 const INTERVAL_MS = 5000;
 /**
- * At most this many faults aim at one interval. More would all strike the one run of a rare job, until it has
+ * At most this many faults aim at one interval. More would all hit the one run of a rare job, until it has
  * used up its `maxStarts`.
  */
 const AIMED_PER_INTERVAL_MAX = 3;
-/** The other faults strike at a random time, because an application that only watches has no moments. */
+/** The other faults hit at a random time, because an application that only watches has no moments. */
 const AIMED_SHARE = 0.8;
 /** A long freeze ends by this time, unless the TTL that it must outlast is nearly as long. */
 const LONG_FREEZE_MS_MAX = 120_000;

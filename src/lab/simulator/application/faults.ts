@@ -12,11 +12,11 @@ import type { RunRecord } from "./record.ts";
 import type { ReplicaProcess } from "./replica.ts";
 import type { Replicas } from "./replicas.ts";
 import { SERVICE_TIMEOUT_MS } from "./service-network.ts";
-import { countStrike } from "./tally.ts";
+import { countHit } from "./tally.ts";
 
 export interface ApplicationFault {
   readonly kind: SimulatedFault;
-  /** The fault lets `skips` moments that match `aim` pass, and strikes the replica that reaches the next one. */
+  /** The fault lets `skips` moments that match `aim` pass, and hits the replica that reaches the next one. */
   readonly trigger: { readonly aim: string; readonly skips: number } | null;
   /** The time from that moment, or without a trigger from the start of the application. */
   readonly delayMs: number;
@@ -61,20 +61,20 @@ export async function injectFaults(record: RunRecord, replicas: Replicas, plan: 
     return settings.hasSchedules === true && record.nowMs < SPARED_MS && isLastUnharmed && runningWork.length === 0;
   }
 
-  function strike({ kind, seed, forMs }: ApplicationFault, aimedAt?: ReplicaProcess, call?: OutgoingCall): void {
+  function hit({ kind, seed, forMs }: ApplicationFault, aimedAt?: ReplicaProcess, call?: OutgoingCall): void {
     const rng = new Rng(seed);
     const running = rng.shuffled(replicas.alive).filter(({ host }) => !host.isPaused);
     const holder = rng.chance(0.7) ? running.find(({ holding }) => holding.length > 0) : undefined;
     const victim = aimedAt ?? holder ?? running[0];
     if (record.nowMs >= settings.forMs || victim === undefined || !running.includes(victim)) return;
     record.tally.faults += 1;
-    countStrike(record.tally, isOutage(kind) ? replicas.alive : [victim]);
-    active.push(STRIKES[kind]({ record, replicas, victim, call, forMs, rng }, environment));
+    countHit(record.tally, isOutage(kind) ? replicas.alive : [victim]);
+    active.push(EFFECTS[kind]({ record, replicas, victim, call, forMs, rng }, environment));
   }
 
   function begin(fault: ApplicationFault, aimedAt?: ReplicaProcess, call?: OutgoingCall): void {
     const sparedMs = fault.trigger === null || isOutage(fault.kind) ? SPARED_MS - record.nowMs : 0;
-    environment.loop.after(Math.max(fault.delayMs, sparedMs), () => strike(fault, aimedAt, call));
+    environment.loop.after(Math.max(fault.delayMs, sparedMs), () => hit(fault, aimedAt, call));
   }
 
   for (const fault of plan) {
@@ -101,7 +101,7 @@ export async function injectFaults(record: RunRecord, replicas: Replicas, plan: 
   await Promise.all(active);
 }
 
-interface Strike {
+interface Hit {
   readonly record: RunRecord;
   readonly replicas: Replicas;
   readonly victim: ReplicaProcess;
@@ -111,7 +111,7 @@ interface Strike {
   readonly rng: Rng;
 }
 
-const STRIKES: Record<SimulatedFault, (strike: Strike, environment: SimulatedEnvironment) => Promise<void>> = {
+const EFFECTS: Record<SimulatedFault, (hit: Hit, environment: SimulatedEnvironment) => Promise<void>> = {
   async kill({ replicas, victim, forMs, rng }, environment) {
     victim.end("killed", "", rng.chance(0.5));
     await environment.sleep(rng.scaled(100, forMs));
@@ -136,7 +136,7 @@ const STRIKES: Record<SimulatedFault, (strike: Strike, environment: SimulatedEnv
   },
   async deploy({ record, replicas, victim }, environment) {
     for (const replica of new Set([victim, ...replicas.alive])) {
-      if (replica !== victim && replica.isAlive) countStrike(record.tally, [replica]);
+      if (replica !== victim && replica.isAlive) countHit(record.tally, [replica]);
       await replicas.stop(replica);
       replicas.restart(replica);
       await environment.sleep(1000);
@@ -174,7 +174,7 @@ const STRIKES: Record<SimulatedFault, (strike: Strike, environment: SimulatedEnv
     }
     call.fault = { type: type === "replyLost" ? type : "requestLost" };
     if (type === "outage") await takeDown(record, call.service, rng.between(SERVICE_TIMEOUT_MS, SERVICE_OUTAGE_MS_MAX));
-    // The last call that the fault strikes has yet to time out.
+    // The last call that the fault hits has yet to time out.
     await environment.sleep(SERVICE_TIMEOUT_MS);
   },
 };

@@ -24,7 +24,7 @@ export class LateRequests {
     this.#tally = tally;
   }
 
-  /** Examines the first requests of each method, so that the report does not depend on where the faults strike. */
+  /** Examines the first requests of each method, so that the report does not depend on where the faults hit. */
   onRequest(request: Request): void {
     const budget = this.#budgets.get(request.method) ?? { members: BUDGET_MEMBERS };
     this.#budgets.set(request.method, budget);

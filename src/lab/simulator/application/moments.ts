@@ -1,5 +1,5 @@
 /**
- * The moments of a replica at which a fault can strike, and the aims by which a fault finds its moment.
+ * The moments of a replica at which a fault can hit, and the aims by which a fault finds its moment.
  *
  * The mistakes of an application show in windows of milliseconds, and each seed has other delays. A fault therefore
  * does not wait for a time. It has an aim, such as "a call of bank.pay while the schedule billing runs", and counts the
@@ -14,7 +14,7 @@ export interface ServiceState {
   downUntilMs: number;
 }
 
-/** A call of a service that has not left its replica yet. A fault that strikes it sets `fault`. */
+/** A call of a service that has not left its replica yet. A fault that hits it sets `fault`. */
 export interface OutgoingCall {
   readonly service: ServiceState;
   fault?:

@@ -22,7 +22,7 @@ export interface ReplicaContext {
 export interface SimulatedApplication {
   /** The main function of a process. It is called at each start of each replica. */
   readonly replica: (context: ReplicaContext) => unknown;
-  /** Runs when all replicas have stopped, with a client that no fault strikes. It throws to fail the seed. */
+  /** Runs when all replicas have stopped, with a client that no fault hits. It throws to fail the seed. */
   readonly check?: (context: Pick<ReplicaContext, "graft" | "log">) => unknown;
 }
 
@@ -132,7 +132,7 @@ export interface SimulatedWork {
   readonly name: string;
   /** How often the work was started. A shard counts once each time that a replica takes it. */
   readonly runs: number;
-  /** The number of faults that struck a replica, or the cluster, while that replica was running the work. */
+  /** The number of faults that hit a replica, or the cluster, while that replica was running the work. */
   readonly struck: number;
 }
 
@@ -141,7 +141,7 @@ export interface SimulatedCalls {
   readonly name: string;
   /** How often a replica called one of the methods. */
   readonly calls: number;
-  /** The number of faults of the kind `service` that struck these calls. An outage counts once. */
+  /** The number of faults of the kind `service` that hit these calls. An outage counts once. */
   readonly struck: number;
 }
 
@@ -165,7 +165,7 @@ export interface SimulateReport {
   /** The services that the application has created, up to 10,000 names. */
   readonly services: readonly SimulatedCalls[];
   /**
-   * Names what was not checked, each with the remedy: work that never ran or was never struck, replicas that made no
+   * Names what was not checked, each with the remedy: work that never ran or was never hit, replicas that made no
    * call, fakes that lack a `service`, and failed assertions that went to `onError`.
    */
   readonly warnings: readonly string[];

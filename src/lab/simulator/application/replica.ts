@@ -49,7 +49,7 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner, Clien
   /** The number of the last event in which the code of this process may run. */
   #lastEvent = Number.POSITIVE_INFINITY;
 
-  /** A process without a supervisor belongs to the test. No fault strikes it, so none explains its errors. */
+  /** A process without a supervisor belongs to the test. No fault hits it, so none explains its errors. */
   constructor(name: string, record: RunRecord, supervisor: ReplicaSupervisor | null = null) {
     super(record.environment.broker, name, record.rngFor(name), { enter: (callback) => this.#enter(callback) });
     this.name = name;
@@ -83,7 +83,7 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner, Clien
     return this.isAlive ? this.#record.tell(this.name, type, details) : null;
   }
 
-  /** Marks a moment at which a fault can strike. */
+  /** Marks a moment at which a fault can hit. */
   reach(step: string, call?: OutgoingCall): void {
     if (this.isAlive) this.#supervisor?.onMoment({ step, work: this.runningWork, call }, this);
   }
@@ -143,7 +143,7 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner, Clien
 
   /** Stands in for `connect`. The options of the call come before the option `client` of `simulate`. */
   connect({ cluster, namespace, ...given }: Omit<GraftOverDeps, "link" | "clock" | "random">): Graft | Promise<never> {
-    // The replicas would share a client of the setup, and no fault would ever strike it.
+    // The replicas would share a client of the setup, and no fault would ever hit it.
     if (this.name === "setup") this.onEscape("foreignClient");
     if (!this.isAlive || this.#record.failure !== null) return neverSettled();
     this.#record.checkOneStore(cluster, namespace);

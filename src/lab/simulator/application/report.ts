@@ -43,11 +43,11 @@ function warningsOf(tally: Tally, window: FaultWindow, language: Language): stri
   // A warning about a fake already explains why no call was seen.
   if (seeds > 0 && calls === 0 && warnings.length === 0) warnings.push(translate("warning.idle"));
   // An application without claims has no rows that could say so.
-  if (work.size === 0 && faults === 0 && hasFaults(window)) warnings.push(translate("warning.nothingStruck"));
+  if (work.size === 0 && faults === 0 && hasFaults(window)) warnings.push(translate("warning.nothingHit"));
   return warnings;
 }
 
-/** Returns the lines that the command prints for a pass, apart from the warnings. What was struck least comes first. */
+/** Returns the lines that the command prints for a pass, apart from the warnings. What was hit least comes first. */
 export function passLines(report: SimulateReport, language: Language): string[] {
   const translate = applicationTranslator(language);
   const { seeds, faults, lostClaims, uncertainWrites, crashes } = report;
@@ -103,6 +103,6 @@ function warningFor(row: WorkTally, { forMs, faults }: FaultWindow, language: La
   }
   if (row.runs === 0) return translate("warning.neverRan", { work });
   if (faults.length === 0) return translate("warning.noFaults", { work });
-  if (row.firstRunMs < forMs) return translate("warning.neverStruck", { work });
+  if (row.firstRunMs < forMs) return translate("warning.neverHit", { work });
   return translate("warning.afterFaults", { work, forMs: 1000 * Math.ceil((row.firstRunMs + AFTER_STEP_MS) / 1000) });
 }

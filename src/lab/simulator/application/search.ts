@@ -41,7 +41,7 @@ export async function searchSeeds(create: CreateApplication, options?: SimulateO
     addToTally(sum, tally);
   }
   const report = reportOfTally(sum, settings, "en");
-  // Most tests never read the report. One that has turned the faults off knows that they strike nothing.
+  // Most tests never read the report. One that has turned the faults off knows that they hit nothing.
   for (const warning of hasFaults(settings) ? firstLines(report.warnings, "en") : [])
     emitWarning(warning, { type: "GraftWarning", code: "GRAFT_SIMULATION" });
   return report;

@@ -2,7 +2,7 @@
  * `service`: puts a fake of the outside world, such as a database or a bank, behind a simulated network.
  *
  * A request travels from a replica to the fake, whose method runs in the process of the setup, and the reply travels
- * back. No fault strikes the setup, so a fake never freezes or dies with its caller.
+ * back. No fault hits the setup, so a fake never freezes or dies with its caller.
  *
  * Invariant: the code of a replica runs only through its host, which holds it back during a freeze and drops it after
  * the death.
@@ -119,7 +119,7 @@ export class Services {
       const call: ServiceCall = { ...endpoint, caller, text, digest, args, invoke, resolve, reject };
       this.#lateRequests.onRequest(call);
       caller.reach(`calls ${method}`, call);
-      // A fault for this moment strikes first. A freeze then holds the request back, as it does in a real process that
+      // A fault for this moment hits first. A freeze then holds the request back, as it does in a real process that
       // has already checked its signal, whereas a kill does not.
       const send = (): void => this.#send(call);
       this.#record.environment.loop.after(0, () => (caller.host.isPaused ? caller.host.input(send) : send()));

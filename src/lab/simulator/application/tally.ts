@@ -118,7 +118,7 @@ export function addMethods(listed: Set<string>, methods: Iterable<string>): void
 }
 
 /** Counts one fault for each work that any of its victims is running. */
-export function countStrike(tally: Tally, victims: readonly { readonly runningWork: readonly string[] }[]): void {
+export function countHit(tally: Tally, victims: readonly { readonly runningWork: readonly string[] }[]): void {
   for (const id of new Set(victims.flatMap(({ runningWork }) => runningWork))) {
     const row = tally.work.get(id);
     if (row !== undefined) row.struck += 1;

@@ -1,6 +1,6 @@
 /**
  * Notices the fakes that a service hands to a replica without a wrapper, such as `stripe.charges` or a connection of a
- * pool. No fault strikes their calls, so a pass would say less than it seems to.
+ * pool. No fault hits their calls, so a pass would say less than it seems to.
  *
  * An `async` method is what tells a fake from data. The search runs no code of the objects that it looks at.
  */

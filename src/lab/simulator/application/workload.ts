@@ -30,7 +30,7 @@ import { addMethods, addUnwrappedFakes, type WorkTally } from "./tally.ts";
 
 /** What the project's own tests can add to an application. */
 export interface ScriptedApplication extends SimulatedApplication {
-  /** Runs beside the faults, in a process that none strikes. The calm time begins when both have ended. */
+  /** Runs beside the faults, in a process that none hits. The calm time begins when both have ended. */
   readonly script?: (context: ReplicaContext & { readonly replicas: Replicas }) => unknown;
 }
 

@@ -17,7 +17,7 @@ import type { Lifetime } from "../../faults/routes.ts";
 import type { Rng } from "../../rng.ts";
 import type { EventLoop } from "./event-loop.ts";
 import type { Host } from "./host.ts";
-import { type Line, wireBytesOf } from "./line.ts";
+import { type HostLink, wireBytesOf } from "./host-link.ts";
 import { type LinkServer, NOTICED_MS, SimulatedLink, type SimulatedSubscription } from "./link.ts";
 import type { LinkConditions } from "./link-conditions.ts";
 import { SimulatedSites } from "./sites.ts";
@@ -35,7 +35,7 @@ export interface SimulatedBrokerOptions {
    */
   readonly intercept?: (transit: InTransit) => boolean;
   /** The bandwidth limit of each host that has one, by the name of the host. */
-  readonly lines?: ReadonlyMap<string, Line>;
+  readonly hostLinks?: ReadonlyMap<string, HostLink>;
 }
 
 /** A frame in transit between two named connections. */
@@ -135,8 +135,12 @@ export class SimulatedBroker implements LinkServer {
   }
 
   /** Returns an established connection for the process on `host`. */
-  connect(name: string, host: Host, line: Line | null = this.options.lines?.get(name) ?? null): SimulatedLink {
-    const link = new SimulatedLink(this, name, host, line);
+  connect(
+    name: string,
+    host: Host,
+    hostLink: HostLink | null = this.options.hostLinks?.get(name) ?? null,
+  ): SimulatedLink {
+    const link = new SimulatedLink(this, name, host, hostLink);
     this.#links.add(link);
     return link;
   }

@@ -7,7 +7,7 @@ import { type InTransit, SimulatedBroker } from "./broker.ts";
 import { Checkers, type Violation } from "./checkers.ts";
 import { SimulatedCluster } from "./cluster.ts";
 import { EventLoop } from "./event-loop.ts";
-import type { Line } from "./line.ts";
+import type { HostLink } from "./host-link.ts";
 import { LinkConditions, latencyOf } from "./link-conditions.ts";
 import type { NodeSurroundings } from "./node.ts";
 import { CLUSTER_NAME, SimulatedProcess } from "./process.ts";
@@ -34,7 +34,7 @@ export class SimulatedEnvironment {
   readonly broker: SimulatedBroker;
   readonly cluster: SimulatedCluster;
   /** The bandwidth limit of each host that has one, by the name of the host. */
-  readonly lines = new Map<string, Line>();
+  readonly hostLinks = new Map<string, HostLink>();
   /** The number of frames that have arrived. */
   deliveries = 0;
   /** Listeners that are called for each frame that arrives at the host `to`. */
@@ -49,14 +49,14 @@ export class SimulatedEnvironment {
     this.checkers = new Checkers(() => this.loop.nowMs, site.timing);
     this.trace = new Trace(() => this.loop.nowMs, onLine);
     this.conditions = new LinkConditions(rng.fork("weather"), latencyOf(site.network));
-    const { loop, checkers, trace, conditions, lines } = this;
+    const { loop, checkers, trace, conditions, hostLinks } = this;
     const onDelivery = (from: string, to: string, bytes: Uint8Array): void => {
       this.deliveries += 1;
       trace.frame(from, to, bytes);
       for (const listener of this.onDelivery) listener(to, bytes);
     };
     const intercept = (transit: InTransit): boolean => this.intercept(transit);
-    this.broker = new SimulatedBroker({ loop, rng: rng.fork("broker"), conditions, lines, onDelivery, intercept });
+    this.broker = new SimulatedBroker({ loop, rng: rng.fork("broker"), conditions, hostLinks, onDelivery, intercept });
     const onSend: typeof this.onSend = (node, message) => this.onSend(node, message);
     this.surroundings = { ...site, loop, broker: this.broker, checkers, trace, clusterName: CLUSTER_NAME, onSend };
     const ids = Array.from({ length: site.nodes }, (_, at) => `n${at + 1}`);
@@ -100,7 +100,7 @@ export class SimulatedEnvironment {
     return { debug: log, info: log, warn: log, error: log };
   }
 
-  /** Starts a client whose process is never paused or killed. `name` is its host in link rules and in `lines`. */
+  /** Starts a client whose process is never paused or killed. `name` is its host in link rules and in `hostLinks`. */
   connect(name: string, options: Partial<GraftOverDeps> = {}): Graft {
     const { clientDeps } = new SimulatedProcess(this.broker, name, (connection) => this.rng.fork(connection));
     return graftOver({ ...clientDeps, name, logger: this.loggerOf(name), ...options });

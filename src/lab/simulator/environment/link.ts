@@ -10,7 +10,7 @@ import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../.
 import type { Rng } from "../../rng.ts";
 import type { EventLoop } from "./event-loop.ts";
 import type { Host } from "./host.ts";
-import { type Line, wireBytesOf } from "./line.ts";
+import { type HostLink, wireBytesOf } from "./host-link.ts";
 import type { LinkConditions } from "./link-conditions.ts";
 
 export interface SimulatedSubscription {
@@ -48,7 +48,7 @@ export class SimulatedLink implements NatsLink {
   readonly #broker: LinkServer;
   readonly #host: Host;
   /** The bandwidth limit of the connection's host, or null if it has none. */
-  readonly #line: Line | null;
+  readonly #hostLink: HostLink | null;
   readonly #watchers: LinkWatcher[] = [];
   readonly #subscriptions = new Set<SimulatedSubscription>();
   connection: string;
@@ -62,11 +62,11 @@ export class SimulatedLink implements NatsLink {
   #lastToBrokerMs = 0;
   #lastToClientMs = 0;
 
-  constructor(broker: LinkServer, name: string, host: Host, line: Line | null) {
+  constructor(broker: LinkServer, name: string, host: Host, hostLink: HostLink | null) {
     this.#broker = broker;
     this.name = name;
     this.#host = host;
-    this.#line = line;
+    this.#hostLink = hostLink;
     this.#cloggedUntilMs = broker.cloggedUntilMs(name);
     this.connection = broker.newConnection();
   }
@@ -154,7 +154,7 @@ export class SimulatedLink implements NatsLink {
     };
     const arrived = (): void => this.#host.input(onArrival);
     const readyMs = Math.max(loop.nowMs, this.#cloggedUntilMs);
-    const earliestMs = (this.#line?.toClient.carry(readyMs, wireBytes) ?? readyMs) + conditions.hopMs(this.name);
+    const earliestMs = (this.#hostLink?.toClient.carry(readyMs, wireBytes) ?? readyMs) + conditions.hopMs(this.name);
     if (extraMs !== null) return void loop.at(earliestMs + extraMs, arrived);
     this.#lastToClientMs = Math.max(this.#lastToClientMs, earliestMs);
     loop.at(this.#lastToClientMs, arrived);
@@ -209,7 +209,7 @@ export class SimulatedLink implements NatsLink {
   #arrivalMs(wireBytes = 0): number {
     const { loop, conditions } = this.#broker.options;
     const readyMs = Math.max(loop.nowMs + this.#host.busyMs, this.#cloggedUntilMs);
-    const earliestMs = (this.#line?.toBroker.carry(readyMs, wireBytes) ?? readyMs) + conditions.hopMs(this.name);
+    const earliestMs = (this.#hostLink?.toBroker.carry(readyMs, wireBytes) ?? readyMs) + conditions.hopMs(this.name);
     this.#lastToBrokerMs = Math.max(this.#lastToBrokerMs, earliestMs);
     return this.#lastToBrokerMs;
   }

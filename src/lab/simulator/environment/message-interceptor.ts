@@ -69,7 +69,7 @@ export class MessageInterceptor {
     this.#delays.push(delay);
   }
 
-  /** Returns how many messages the block or the hold with this filter has struck. */
+  /** Returns how many messages the block or the hold with this filter has hit. */
   hitsOf(filter: Filter<string>): number {
     return this.#hits.get(filter) ?? 0;
   }

@@ -1,4 +1,4 @@
-/** A simulated process of a client: a host, its connection to NATS, and the faults that strike them. */
+/** A simulated process of a client: a host, its connection to NATS, and the faults that hit them. */
 import type { GraftOverDeps } from "../../../lib/client/graft.ts";
 import type { Rng } from "../../rng.ts";
 import type { SimulatedBroker } from "./broker.ts";

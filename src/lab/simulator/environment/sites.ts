@@ -1,6 +1,6 @@
 /** Where the hosts of a simulation stand, and the partitions that hold their messages. `routes.ts` has the rules. */
 import { newHitCounter } from "../../faults/hits.ts";
-import { type BrokenLine, type HostPlace, type Partition, Routes } from "../../faults/routes.ts";
+import { type BrokenLink, type HostPlace, type Partition, Routes } from "../../faults/routes.ts";
 import { nodeSitesOf, type SiteLayout, siteNamesOf } from "../../faults/sites.ts";
 import type { FaultTimers } from "../../faults/timers.ts";
 
@@ -10,15 +10,15 @@ export class SimulatedSites {
   readonly #siteOf = new Map<string, string | null>();
   readonly #partitions = new Set<Partition>();
   #lastId = 0;
-  /** Receives each line that breaks because too much is waiting on it. */
-  onBroken: (line: BrokenLine) => void = () => undefined;
+  /** Receives each link that breaks because too much is waiting on it. */
+  onBroken: (link: BrokenLink) => void = () => undefined;
 
-  /** `disconnect` ends the connections of a client whose line has broken. */
+  /** `disconnect` ends the connections of a client whose link has broken. */
   constructor(timers: FaultTimers, disconnect: (client: string) => void) {
     this.routes = new Routes(timers);
-    this.routes.onBroken = (line) => {
-      this.onBroken(line);
-      if ("client" in line) disconnect(line.client);
+    this.routes.onBroken = (link) => {
+      this.onBroken(link);
+      if ("client" in link) disconnect(link.client);
     };
   }
 

@@ -20,7 +20,7 @@ export interface Episode extends MinorityPlan {
 }
 
 export interface EpisodeSite extends Site {
-  /** What each node's line adds to a round trip to NATS. */
+  /** What each node's link adds to a round trip to NATS. */
   readonly distanceMs: number;
   readonly episodes: readonly Episode[];
 }

@@ -1,5 +1,5 @@
 /**
- * The faults that strike while the nodes found their cluster: crashes, pauses and network faults. No folder is lost,
+ * The faults that hit while the nodes found their cluster: crashes, pauses and network faults. No folder is lost,
  * because the other founders would rightly wait for it for ever.
  */
 import type { FormationWait } from "../../../lib/wire/formation-types.ts";
@@ -17,22 +17,22 @@ const hasConsented = (on: FormationWait): boolean => on.type === "answers" || (o
 
 export function foundingFaults(tools: FaultTools): FaultTable {
   const { rng, cluster } = tools;
-  const effects: readonly (readonly [text: string, strike: (node: SimulatedNode) => unknown])[] = [
+  const effects: readonly (readonly [text: string, hit: (node: SimulatedNode) => unknown])[] = [
     ["dies", (node) => node.die(rng.pick(["kill", "power"]))],
     ["pauses", (node) => tools.pause(node, tools.durationMs())],
     ["turns deaf", ({ id }) => tools.applyRules([cutLink(null, id)], tools.durationMs())],
     ["turns mute", ({ id }) => tools.applyRules([cutLink(id, null)], tools.durationMs())],
   ];
 
-  /** Strikes a node within a few syncs of its next consent. The first node, the usual proposer, is hit most often. */
+  /** Hits a node within a few syncs of its next consent. The first node, the usual proposer, is hit most often. */
   function faultAfterConsent(): string {
     const node = rng.pick(rng.chance(0.4) ? cluster.nodes.slice(0, 1) : cluster.nodes);
-    const [text, strike] = rng.pick(effects);
+    const [text, hit] = rng.pick(effects);
     const delayMs = node.disk.syncMs[1] * rng.scaled(0.01, 4);
     node.onWait = (on) => {
       if (!hasConsented(on)) return;
       node.onWait = () => undefined;
-      tools.later(delayMs, () => strike(node));
+      tools.later(delayMs, () => hit(node));
     };
     return `${node.id} ${text}`;
   }

@@ -25,7 +25,7 @@ import { faultSequences } from "./sequences.ts";
 import { slewFaults } from "./slewed-clocks.ts";
 import { type FaultTable, type FaultTarget, FaultTools } from "./tools.ts";
 
-/** The faults of the main phase strike beside the workloads. */
+/** The faults of the main phase hit beside the workloads. */
 type PhaseName = "founding" | "main";
 
 export interface RecordedFault {
@@ -96,10 +96,10 @@ function mainPhase(
 ): PhaseSettings {
   const tools = new FaultTools(environment, timing);
   environment.onSend = (node, message) => tools.onSend(node, message);
-  // A kind that several workloads have strikes one of them.
+  // A kind that several workloads have hits one of them.
   const tables = workloads.map((workload) => workload.faults?.(tools) ?? {});
-  const strike = (kind: string) => (): string | null => tools.rng.pick(tables.flatMap((table) => table[kind] ?? []))();
-  const ofClients = Object.fromEntries(tables.flatMap(Object.keys).map((kind) => [kind, strike(kind)]));
+  const hit = (kind: string) => (): string | null => tools.rng.pick(tables.flatMap((table) => table[kind] ?? []))();
+  const ofClients = Object.fromEntries(tables.flatMap(Object.keys).map((kind) => [kind, hit(kind)]));
   const table = {
     ...machineFaults(tools),
     ...slewFaults(tools),
@@ -134,12 +134,12 @@ class FaultPhase {
     const { plan } = this.#run;
     if (plan === null) return this.#later();
     for (const planned of plan)
-      if (planned.phase === this.#settings.name) this.#tools.loop.at(planned.atMs, () => this.#strikeAgain(planned));
+      if (planned.phase === this.#settings.name) this.#tools.loop.at(planned.atMs, () => this.#hitAgain(planned));
   }
 
   #later(): void {
     const { loop, rng } = this.#tools;
-    loop.after(rng.scaled(...this.#settings.gapMs), () => this.#strike(() => this.#later()));
+    loop.after(rng.scaled(...this.#settings.gapMs), () => this.#hit(() => this.#later()));
   }
 
   /** Ends the active faults and prevents new ones. */
@@ -152,7 +152,7 @@ class FaultPhase {
   }
 
   /** Fires a fault, and often schedules another shortly after. `then` makes the remaining draws of this instant. */
-  #strike(then: () => void): void {
+  #hit(then: () => void): void {
     if (this.#tools.isCalm) return;
     const { loop, timing, rng } = this.#tools;
     const { name: phase, weights } = this.#settings;
@@ -161,12 +161,12 @@ class FaultPhase {
     const from = rng.state;
     this.#fire(kind);
     if (rng.chance(0.4))
-      loop.after(timing.electionTimeoutMinMs * rng.scaled(0.001, 0.7), () => this.#strike(() => undefined));
+      loop.after(timing.electionTimeoutMinMs * rng.scaled(0.001, 0.7), () => this.#hit(() => undefined));
     then();
     drawn.push({ number: drawn.length + 1, phase, atMs: loop.nowMs, kind, from, to: rng.state });
   }
 
-  #strikeAgain(planned: RecordedFault): void {
+  #hitAgain(planned: RecordedFault): void {
     if (this.#tools.isCalm) return;
     const { rng } = this.#tools;
     rng.restore(planned.from);

@@ -25,22 +25,22 @@ const cutOff = (one: SimulatedNode, from: readonly SimulatedNode[]): LinkRule[] 
 
 export function faultSequences(tools: FaultTools): FaultTable {
   const { rng, cluster, loop, timing } = tools;
-  const onLeader = (strike: (leader: SimulatedNode) => string | null) => (): string | null =>
-    cluster.leader === null ? null : strike(cluster.leader);
+  const onLeader = (hit: (leader: SimulatedNode) => string | null) => (): string | null =>
+    cluster.leader === null ? null : hit(cluster.leader);
 
   /** Crashes, pauses or suspends a node, and possibly others, right after the node sends a certain type of message. */
   function faultAfterMessage(node: SimulatedNode): string {
     const messageType = rng.pick(MESSAGE_TYPES);
     const all = cluster.nodes;
     const others = rng.shuffled(all).slice(0, rng.chance(0.5) ? rng.below(all.length + 1) : 0);
-    const [effect, strike] = rng.pick([
-      ["dies", (struck: SimulatedNode) => struck.die("power")],
-      ["dies", (struck: SimulatedNode) => struck.die("power")],
-      ["pauses", (struck: SimulatedNode) => tools.pause(struck, tools.durationMs())],
-      ["sleeps", (struck: SimulatedNode) => tools.suspend(struck, tools.durationMs())],
+    const [effect, hit] = rng.pick([
+      ["dies", (affected: SimulatedNode) => affected.die("power")],
+      ["dies", (affected: SimulatedNode) => affected.die("power")],
+      ["pauses", (affected: SimulatedNode) => tools.pause(affected, tools.durationMs())],
+      ["sleeps", (affected: SimulatedNode) => tools.suspend(affected, tools.durationMs())],
     ] as const);
     const run = (): void => {
-      for (const struck of new Set([node, ...others])) strike(struck);
+      for (const affected of new Set([node, ...others])) hit(affected);
     };
     tools.set({ node, messageType, run });
     return `${node.id} ${effect} after ${messageType}`;
@@ -212,12 +212,12 @@ export function faultSequences(tools: FaultTools): FaultTable {
   /** Transfers the leadership several times in quick succession, while all clocks keep running. */
   function repeatedTransfers(): string {
     let times = 2 + rng.below(4);
-    const strike = (): void => {
+    const hit = (): void => {
       cluster.leader?.transferLeadership(null);
       times -= 1;
-      if (times > 0) tools.later(timing.electionTimeoutMinMs * rng.scaled(0.05, 1), strike);
+      if (times > 0) tools.later(timing.electionTimeoutMinMs * rng.scaled(0.05, 1), hit);
     };
-    strike();
+    hit();
     return `${loop.nowMs.toFixed(0)} ms`;
   }
 

@@ -23,7 +23,7 @@ export type FaultTable = Readonly<Record<string, () => string | null>>;
 export interface FaultTarget {
   /** Set if its checks do not allow for a restore from a backup. */
   readonly forbidsRollback?: boolean;
-  /** The faults that strike its own processes. */
+  /** The faults that hit its own processes. */
   faults?(tools: FaultTools): FaultTable;
   /** Called when all folders are copied. The result is called when they are put back. */
   onBackup?(rng: Rng): () => void;
@@ -124,14 +124,14 @@ export class FaultTools {
   }
 
   /**
-   * Returns a fault that strikes a `victim`. `strike` may return false if it had no effect, or a text to
+   * Returns a fault that hits a `victim`. `hit` may return false if it had no effect, or a text to
    * replace the id in the trace.
    */
-  onVictim(strike: (victim: SimulatedNode) => unknown): () => string | null {
+  onVictim(hit: (victim: SimulatedNode) => unknown): () => string | null {
     return () => {
       const victim = this.victim();
       if (victim === null) return null;
-      const result = strike(victim);
+      const result = hit(victim);
       if (result === false) return null;
       return typeof result === "string" ? result : victim.id;
     };

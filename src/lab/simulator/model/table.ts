@@ -5,11 +5,11 @@
 import { doubled } from "./state.ts";
 
 /** The table uses open addressing, with two 32-bit cells for each slot. A slot of zeros is free. */
-const PLACES_AT_FIRST = 2 ** 16;
+const SLOTS_AT_FIRST = 2 ** 16;
 const FULL_SHARE = 0.6;
 
 export class StateTable {
-  #places = new Uint32Array(PLACES_AT_FIRST * 2);
+  #slots = new Uint32Array(SLOTS_AT_FIRST * 2);
   #parents = new Uint32Array(1024);
   #actions = new Uint32Array(1024);
   count = 0;
@@ -21,7 +21,7 @@ export class StateTable {
   add(state: Uint32Array, parent: number, action: number): number | null {
     const low = hash(state, 0x9e3779b9) || 1;
     const high = hash(state, 0x85ebca6b);
-    if (!insert(this.#places, low, high)) return null;
+    if (!insert(this.#slots, low, high)) return null;
     if (this.count === this.#parents.length) {
       this.#parents = doubled(this.#parents);
       this.#actions = doubled(this.#actions);
@@ -29,7 +29,7 @@ export class StateTable {
     this.#parents[this.count] = parent;
     this.#actions[this.count] = action;
     this.count += 1;
-    if (this.count * 2 > this.#places.length * FULL_SHARE) this.#rehash();
+    if (this.count * 2 > this.#slots.length * FULL_SHARE) this.#rehash();
     return this.count - 1;
   }
 
@@ -41,26 +41,26 @@ export class StateTable {
   }
 
   #rehash(): void {
-    const before = this.#places;
-    this.#places = new Uint32Array(before.length * 2);
+    const before = this.#slots;
+    this.#slots = new Uint32Array(before.length * 2);
     for (let at = 0; at < before.length; at += 2) {
       const low = before[at] ?? 0;
-      if (low !== 0) insert(this.#places, low, before[at + 1] ?? 0);
+      if (low !== 0) insert(this.#slots, low, before[at + 1] ?? 0);
     }
   }
 }
 
 /** Returns false if the hash is already present. */
-function insert(places: Uint32Array, low: number, high: number): boolean {
-  const mask = places.length - 1;
+function insert(slots: Uint32Array, low: number, high: number): boolean {
+  const mask = slots.length - 1;
   for (let at = (low * 2) & mask & ~1; ; at = (at + 2) & mask) {
-    const held = places[at];
+    const held = slots[at];
     if (held === 0) {
-      places[at] = low;
-      places[at + 1] = high;
+      slots[at] = low;
+      slots[at + 1] = high;
       return true;
     }
-    if (held === low && places[at + 1] === high) return false;
+    if (held === low && slots[at + 1] === high) return false;
   }
 }
 

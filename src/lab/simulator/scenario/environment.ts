@@ -76,7 +76,7 @@ export class ScenarioEnvironment extends SimulatedEnvironment {
     super({ ...siteOf(options, nodes), observer }, new Rng(`script ${seed}`), onLine);
     this.options = options;
     if (options.layout !== undefined) this.broker.sites.set(options.layout);
-    this.broker.sites.onBroken = (line) => this.trace.write(`too much was waiting on a line: ${JSON.stringify(line)}`);
+    this.broker.sites.onBroken = (link) => this.trace.write(`too much was waiting on a line: ${JSON.stringify(link)}`);
     this.interceptor.broker = this.broker;
     this.interceptor.onHold = (message, to, isHeld) => observer?.hold(message, to, isHeld);
     observer?.begin(() => this.loop.nowMs);

@@ -7,7 +7,7 @@ import type { ScenarioFault } from "../../faults/fault.ts";
 import { takesDown } from "../../faults/kinds-of-fault.ts";
 import { type DiskCondition, syncDelayMs } from "../../faults/node-faults.ts";
 import { NO_FAULTS, planFor } from "../../faults/node-plan.ts";
-import { SlowLine } from "../../faults/slow-line.ts";
+import { SlowLink } from "../../faults/slow-link.ts";
 import type { FaultTimers } from "../../faults/timers.ts";
 import type { SimulatedNode } from "../environment/node.ts";
 
@@ -17,7 +17,7 @@ export class SimulatedNodeFaults {
   /** Whether the node's disk has been wiped since the node last ran. */
   hasLostDisk = false;
   readonly #node: SimulatedNode;
-  readonly #syncs: SlowLine;
+  readonly #syncs: SlowLink;
   #active: readonly ScenarioFault<string>[] = [];
   /** The plan that the node's current instance follows. */
   #applied = NO_FAULTS;
@@ -26,8 +26,8 @@ export class SimulatedNodeFaults {
 
   constructor(node: SimulatedNode, timers: FaultTimers) {
     this.#node = node;
-    this.#syncs = new SlowLine(timers);
-    node.disk.line = this.#syncs;
+    this.#syncs = new SlowLink(timers);
+    node.disk.syncLink = this.#syncs;
     node.onOpen = () => {
       this.hasLostDisk = false;
       this.#hasRefusedStart = false;

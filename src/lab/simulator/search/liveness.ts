@@ -12,7 +12,7 @@ import { FailedOffers, watchReadsBehindExpiry } from "./known-limits.ts";
 const POLL_MS = 50;
 /** Under load the check outlasts the period in which a flow window probes. */
 const MEASURED_MS = { idle: 1000, loaded: 5000 };
-/** The largest surge takes about a minute of the slowest line. */
+/** The largest surge takes about a minute of the slowest link. */
 const SURGE_MS_MAX = 180_000;
 
 /**

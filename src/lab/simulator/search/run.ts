@@ -1,10 +1,10 @@
 /**
  * Simulates one seed and returns a verdict. Safety is checked all the time, and the workloads run through four phases:
  *
- * 1. Faults strike anything.
+ * 1. Faults hit anything.
  * 2. A majority is sound, while the load and the faults of a minority stay. Calls must end in time (`liveness.ts`).
  * 3. All faults and workloads end. Every voter must catch up, and every client must get its answers.
- * 4. Single faults strike the sound cluster, and each time that the manual promises is measured (`drills/`).
+ * 4. Single faults hit the sound cluster, and each time that the manual promises is measured (`drills/`).
  *
  * In some mixed seeds the nodes first found the cluster themselves, under faults of their own (`faults/founding.ts`).
  * In others a stray cluster of the same name runs beside it for the first three phases (`faults/stray.ts`).
@@ -16,7 +16,7 @@ import { ProgressChecker } from "../../checkers/progress.ts";
 import { Rng } from "../../rng.ts";
 import { forbidNondeterminism } from "../environment/determinism-guard.ts";
 import { SimulatedEnvironment } from "../environment/environment.ts";
-import { newLine } from "../environment/line.ts";
+import { newHostLink } from "../environment/host-link.ts";
 import { beginEpisode, FULL_SPEED } from "../faults/episodes.ts";
 import type { WorkloadName } from "../faults/profiles.ts";
 import { Faults } from "../faults/random-faults.ts";
@@ -54,7 +54,7 @@ const WORKLOADS: Readonly<Record<WorkloadName, (deps: WorkloadDeps) => Workload 
 
 /** Any cluster recovers well within this time after the faults end. */
 const CALM_MS_MAX = 180_000;
-/** Long enough for a proposal to time out, and for the next one to be struck too. */
+/** Long enough for a proposal to time out, and for the next one to be hit too. */
 const FOUNDING_FAULT_MS_MAX = 12_000;
 const TEND_MS = 100;
 
@@ -93,7 +93,7 @@ export async function runWorkloads(
     cluster.tend(faults.main.isCalm);
     loop.after(TEND_MS, tend);
   };
-  for (const { id } of cluster.nodes) environment.lines.set(id, newLine(setup.nodeRate));
+  for (const { id } of cluster.nodes) environment.hostLinks.set(id, newHostLink(setup.nodeRate));
   beginEpisode(deps, FULL_SPEED);
   if (setup.isSelfFormed) cluster.formThemselves(setup.voters, setup.leaseMs);
   else await environment.awaitFormation(cluster.form(setup.voters, setup.leaseMs, setup.featureLevel));
@@ -119,7 +119,7 @@ export async function runWorkloads(
   return { operations: workloads.reduce((sum, one) => sum + one.operations, 0), recoveryMs, faults: faults.counts };
 }
 
-/** Strikes the nodes until they have founded the cluster, or for `faultMs`. After that they must succeed. */
+/** Hits the nodes until they have founded the cluster, or for `faultMs`. After that they must succeed. */
 async function awaitFounding(environment: SimulatedEnvironment, faults: Faults, faultMs: number): Promise<void> {
   const { cluster, trace } = environment;
   faults.founding.start();

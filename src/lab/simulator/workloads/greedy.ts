@@ -6,7 +6,7 @@ import { sharedController } from "../../../lib/platform/signals.ts";
 import { isExplainedByFaults } from "../../workload/activity.ts";
 import { isStatedLimit, prepareGreedy } from "../../workload/greedy/greedy-client.ts";
 import { type LoadClient, loadClientOf } from "../../workload/greedy/load-client.ts";
-import { newLine } from "../environment/line.ts";
+import { newHostLink } from "../environment/host-link.ts";
 import { Loops, type Workload } from "./workload.ts";
 
 const HOST = "greedy";
@@ -20,9 +20,9 @@ export class GreedyWorkload extends Loops implements Workload {
 
   start(): void {
     const { environment, setup } = this.deps;
-    const { cluster, loop, lines } = environment;
+    const { cluster, loop, hostLinks } = environment;
     const { leader } = cluster;
-    lines.set(HOST, newLine(setup.greedy.clientRate));
+    hostLinks.set(HOST, newHostLink(setup.greedy.clientRate));
     if (setup.mayFail) return;
     loop.afterEvent = () => {
       cluster.check();

@@ -1,5 +1,5 @@
 /**
- * Loads that ordinary applications make. Their sizes are scaled down together with the lines and the
+ * Loads that ordinary applications make. Their sizes are scaled down together with the links and the
  * CPUs, so that a run is cheap.
  */
 import { EXPIRED_KEYS_MAX } from "../../../lib/store/state.ts";
@@ -8,9 +8,9 @@ import { COST_MS } from "../environment/host.ts";
 import { CLIENT_HOST, patientTimeoutMs } from "../faults/episodes.ts";
 import { Loops, type Workload } from "./workload.ts";
 
-/** Several loops read one large value, and keep the leader's line full. */
+/** Several loops read one large value, and keep the leader's link full. */
 export class LargeReads extends Loops implements Workload {
-  /** The time for which the value occupies a node's line. */
+  /** The time for which the value occupies a node's link. */
   readonly delayMs = this.deps.rng.between(15, 40);
 
   start(): void {
@@ -26,7 +26,7 @@ export class LargeReads extends Loops implements Workload {
   }
 }
 
-/** Writers put at a fixed rate, far below the capacity of any line, without waiting for answers. */
+/** Writers put at a fixed rate, far below the capacity of any link, without waiting for answers. */
 export class SteadyWrites extends Loops implements Workload {
   start(): void {
     const { environment, setup, progress, rng } = this.deps;

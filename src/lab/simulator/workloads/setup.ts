@@ -1,4 +1,4 @@
-/** Draws what a seed runs: its workloads, its cluster, and the speed of its lines, disks and CPUs. */
+/** Draws what a seed runs: its workloads, its cluster, and the speed of its links, disks and CPUs. */
 import { TRAILING_ENTRIES } from "../../../lib/raft/core/state.ts";
 import { DEFAULT_TIMING, DRIFT_MAX, FEATURE_LEVEL_MAX, type Timing } from "../../../lib/raft/core/types.ts";
 import { DEFAULT_NAMESPACE } from "../../../lib/service/ports/store.ts";
@@ -31,7 +31,7 @@ export interface Setup extends EpisodeSite {
   readonly isSelfFormed: boolean;
   /** The id of the node of a stray cluster that runs beside the real one, or null if there is none. */
   readonly strayId: string | null;
-  /** The bandwidth of each node's line in bytes per second. */
+  /** The bandwidth of each node's link in bytes per second. */
   readonly nodeRate: number;
   /** Whether the first phase has faults, and how long it lasts. */
   readonly hasFaults: boolean;
@@ -175,7 +175,7 @@ function drawMixed(
 }
 
 /**
- * A load needs lines that it can fill, and the sizes of production, without which each value would begin a new segment.
+ * A load needs links that it can fill, and the sizes of production, without which each value would begin a new segment.
  */
 function drawForLoad({ greedy, workloads }: Setup, rng: Rng): Partial<Setup> {
   const segments = { segmentBytes: 262_144, segmentBytesMax: 1_048_576 };

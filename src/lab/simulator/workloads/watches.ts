@@ -50,22 +50,22 @@ export class WatchesWorkload extends Loops implements Workload {
       for (const loop of ["a lock", "another lock"]) void this.repeat(`${loop} of ${name}`, () => this.#hold(graft));
       void this.repeat(`a once of ${name}`, () => this.#runOnce(graft));
     }
-    // One client has a bad line until the faults end, whichever faults the seed draws.
+    // One client has a bad link until the faults end, whichever faults the seed draws.
     environment.conditions.begin(disturbed(rng, null, "w1"));
   }
 
   faults(tools: FaultTools): FaultTable {
     const { rng } = tools;
-    const onLine = (ruleFor: (client: string) => LinkRule) => (): string => {
+    const onLink = (ruleFor: (client: string) => LinkRule) => (): string => {
       const client = rng.pick(RECEIVERS);
       tools.applyRules([ruleFor(client)], rng.scaled(100, 6000));
       return client;
     };
     return {
-      disturbPushes: onLine((client) => disturbed(rng, null, client)),
+      disturbPushes: onLink((client) => disturbed(rng, null, client)),
       // A repeated request opens a second stream to the same reply subject.
-      disturbRequests: onLine((client) => disturbed(rng, client, null)),
-      deafenClient: onLine((client) => cutLink(null, client)),
+      disturbRequests: onLink((client) => disturbed(rng, client, null)),
+      deafenClient: onLink((client) => cutLink(null, client)),
     };
   }
 

@@ -1,6 +1,6 @@
 /**
- * Draws the load and the lines of a greedy run. Sizes and bandwidths are scaled down together, so a large value
- * occupies a line about as long as 200 kB do at 100 Mbit/s, and a run is cheap.
+ * Draws the load and the links of a greedy run. Sizes and bandwidths are scaled down together, so a large value
+ * occupies a link about as long as 200 kB do at 100 Mbit/s, and a run is cheap.
  */
 
 import type { Rng } from "../../rng.ts";
@@ -9,15 +9,15 @@ import { GREEDY_KINDS, type GreedyKind, type GreedySizes } from "./greedy-client
 export interface GreedyLoad {
   readonly kind: GreedyKind;
   readonly sizes: GreedySizes;
-  /** The bandwidth of each node's line, in bytes per second. */
+  /** The bandwidth of each node's link, in bytes per second. */
   readonly nodeRate: number;
-  /** The same for the greedy client's line. It may be infinite. */
+  /** The same for the greedy client's link. It may be infinite. */
   readonly clientRate: number;
 }
 
 type Range = readonly [min: number, max: number];
 
-/** Small calls fill only a slow line. The rates are in bytes per second. */
+/** Small calls fill only a slow link. The rates are in bytes per second. */
 const NODE_RATES: Readonly<Record<GreedyKind, Range>> = {
   reads: [1_000_000, 2_000_000],
   writes: [1_000_000, 2_000_000],
@@ -28,7 +28,7 @@ const NODE_RATES: Readonly<Record<GreedyKind, Range>> = {
   locks: [250_000, 1_000_000],
 };
 
-/** The time for which one large value occupies a node's line. */
+/** The time for which one large value occupies a node's link. */
 const VALUE_MS: Range = [8, 24];
 /** The greedy client's bandwidth, relative to a node's. */
 const CLIENT_FACTORS = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY, 1, 0.25];

@@ -18,7 +18,7 @@ import { QueryRounds, type Question } from "./query-rounds.ts";
 import { RoundPace } from "./round-pace.ts";
 import { SharedRequest } from "./shared-request.ts";
 
-/** The leader answers a client that knows no version at once, and takes no place under the limit `watchers` for it. */
+/** The leader answers a client that knows no version at once, and takes no slot under the limit `watchers` for it. */
 const NO_VERSION = "";
 
 /** A live query throws when its query has failed this often in a row, although the cluster has answered in between. */
@@ -45,8 +45,8 @@ export class LiveQueries {
   #observation: SharedRequest<void> | null = null;
   /** The read by which the live queries whose queries have failed learn that the cluster answers. */
   #probe: SharedRequest<void> | null = null;
-  /** The number of held reads that have had a place under the limit `watchers`, and were answered. */
-  #placesHad = 0;
+  /** The number of held reads that have had a slot under the limit `watchers`, and were answered. */
+  #slotsHad = 0;
   #wasRefused = false;
 
   constructor(client: ProposalClient, context: ClientContext, activity: SessionActivity) {
@@ -64,10 +64,10 @@ export class LiveQueries {
     const { store, monitor, closing } = this.#context;
     if (this.#client.namespace !== DEFAULT_NAMESPACE) throw machineUnavailable(this.#client.namespace);
     const { signal, close } = monitor.openWatch(...signals, closing);
-    const placesBefore = this.#placesHad;
-    // The client gives up its place with each notice. So a live query that has had one waits for a free place.
+    const slotsBefore = this.#slotsHad;
+    // The client gives up its slot with each notice. So a live query that has had one waits for a free slot.
     const mayPass = (error: unknown): boolean =>
-      isTemporary(error) || (hasCode(error, "LIMIT_EXCEEDED") && this.#placesHad > placesBefore);
+      isTemporary(error) || (hasCode(error, "LIMIT_EXCEEDED") && this.#slotsHad > slotsBefore);
     let version = NO_VERSION;
     let knownDigest: Uint8Array | undefined;
     try {
@@ -133,13 +133,13 @@ export class LiveQueries {
 
   async #observe(abandoned: AbortSignal): Promise<void> {
     const { store, clock } = this.#context;
-    // While the client waits for a place, every other request asks for the version alone, so that changes still arrive.
+    // While the client waits for a slot, every other request asks for the version alone, so that changes still arrive.
     const knownVersion = this.#wasRefused ? NO_VERSION : this.#notice.version;
     this.#wasRefused = false;
     try {
       const notice = await store.query({ observeMachine: { knownVersion } }, { waitMs: HOLD_MS, signal: abandoned });
       this.#notice = { version: notice.machineVersion, index: notice.revision };
-      if (knownVersion !== NO_VERSION) this.#placesHad += 1;
+      if (knownVersion !== NO_VERSION) this.#slotsHad += 1;
       this.#pace.noteRead(clock.nowMs() - notice.sentAtMs);
     } catch (error) {
       if (abandoned.aborted) return;

@@ -20,7 +20,7 @@ const WINDOW = { ...BATCHED_PATH, targetMs: 40, bytesMin: 8 * 1024, bytesMax: 4 
  * A ping that takes longer than this has waited in a queue. The window is then capped at the data that the connection
  * carries in twice this time.
  */
-const LINE_DELAY_MS_MAX = 350;
+const LINK_DELAY_MS_MAX = 350;
 const PING_INTERVAL_MS = 400;
 
 export class ClientWindow extends FlowWindow {
@@ -43,7 +43,7 @@ export class ClientWindow extends FlowWindow {
   override acknowledge(flight: Flight, nowMs: number, bytes?: number): void {
     if (this.needsEstimate) void this.#ping("busy", nowMs);
     super.acknowledge(flight, nowMs, bytes);
-    if (nowMs - flight.sentAtMs > LINE_DELAY_MS_MAX) void this.#ping("busy", nowMs);
+    if (nowMs - flight.sentAtMs > LINK_DELAY_MS_MAX) void this.#ping("busy", nowMs);
   }
 
   async #ping(path: "empty" | "busy", nowMs: number): Promise<void> {
@@ -56,7 +56,7 @@ export class ClientWindow extends FlowWindow {
     if (path === "empty") this.#roundTripMs = tookMs;
     this.estimateChanged();
     // A fast ping does not lift the cap, which may be all that keeps the queue short. Only slow commits lift the cap.
-    if (tookMs > LINE_DELAY_MS_MAX) this.allowedMsMax = 2 * LINE_DELAY_MS_MAX;
+    if (tookMs > LINK_DELAY_MS_MAX) this.allowedMsMax = 2 * LINK_DELAY_MS_MAX;
     else if (WINDOW.gain * commitMs > this.allowedMsMax) this.allowedMsMax = Number.POSITIVE_INFINITY;
   }
 }

@@ -32,7 +32,7 @@ export interface SharedReadDeps {
   /** Is called before a held request is sent, when further watches can be added at no cost. */
   readonly beforeHold: (read: SharedRead) => void;
   /** Is called at the limit `watchers`. Resolves to true if another attempt may succeed. */
-  readonly freePlaces: (refused: SharedRead) => Promise<boolean>;
+  readonly freeSlots: (refused: SharedRead) => Promise<boolean>;
 }
 
 interface WatchTotals {
@@ -73,13 +73,13 @@ export class SharedRead implements WatchTotals {
     return this.#prefixesLength + this.count * WATCH_OVERHEAD_BYTES;
   }
 
-  /** False if the read will soon send its keys anyway, or waits for places that new watches must not take first. */
+  /** False if the read will soon send its keys anyway, or waits for slots that new watches must not take first. */
   get isSettled(): boolean {
     return this.#request?.isHeld === true && !this.#request.stop.signal.aborted && !this.#wasRefused;
   }
 
-  /** The places that the request under way still takes for watches that have ended. */
-  get unusedPlaces(): number {
+  /** The slots that the request under way still takes for watches that have ended. */
+  get unusedSlots(): number {
     return Math.max(0, (this.#request?.count ?? 0) - this.count);
   }
 
@@ -114,12 +114,12 @@ export class SharedRead implements WatchTotals {
     this.#wasRefused = false;
   }
 
-  /** Gives up all subscriptions, and frees their places on the leader, which would otherwise count them twice. */
+  /** Gives up all subscriptions, and frees their slots on the leader, which would otherwise count them twice. */
   handOver(): WatchSubscription[] {
     const { store, closed } = this.#deps;
     const subscriptions = [...this.#subscriptions];
     for (const subscription of subscriptions) this.remove(subscription);
-    // If the cancellation fails, the places are free after `HOLD_MS`.
+    // If the cancellation fails, the slots are free after `HOLD_MS`.
     if (this.#mayBeHeld) this.#cancelled = store.query(cancellationOf(this.#id), { signal: closed }).catch(() => null);
     this.#mayBeHeld = false;
     return subscriptions;
@@ -175,7 +175,7 @@ export class SharedRead implements WatchTotals {
   }
 
   /**
-   * Ends the watches with the error. At the limit `watchers` only the newest ones fail, and those that had a place keep
+   * Ends the watches with the error. At the limit `watchers` only the newest ones fail, and those that had a slot keep
    * asking for one.
    */
   async #handleRefusal(
@@ -189,10 +189,10 @@ export class SharedRead implements WatchTotals {
     }
     const isFirstRefusal = !this.#wasRefused;
     this.#wasRefused = true;
-    if (isFirstRefusal && (await this.#deps.freePlaces(this))) return;
+    if (isFirstRefusal && (await this.#deps.freeSlots(this))) return;
     if (signal.aborted) return;
     const excess = Number(error.values.value) - Number(error.values.allowed);
-    const refused = subscriptions.filter(({ hadPlace }) => !hadPlace).slice(-excess);
+    const refused = subscriptions.filter(({ hadSlot }) => !hadSlot).slice(-excess);
     for (const subscription of refused) subscription.end(error);
     if (refused.length === 0) await this.#deps.store.pauseBeforeRetry(signal);
   }
@@ -208,7 +208,7 @@ function distribute(
   if (cursor === null) return [];
   const byPrefix = changesByPrefix(changes, all);
   return all.map((subscription) => {
-    subscription.hadPlace ||= wasHeld;
+    subscription.hadSlot ||= wasHeld;
     return subscription.advance(byPrefix.get(subscription.prefix) ?? [], cursor, moreChanges ? null : sentAtMs);
   });
 }

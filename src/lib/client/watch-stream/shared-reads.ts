@@ -6,7 +6,7 @@
  * `HOLD_MS` at the latest, or when they have grown to its own size. A watch therefore causes only a few keys to be
  * sent, a client has only a few reads, and at rest it has one unless it has very many watches.
  *
- * The leader counts an ended watch until its read is sent again, so a new watch first frees such places.
+ * The leader counts an ended watch until its read is sent again, so a new watch first frees such slots.
  */
 import { SharedRead, type SharedReadDeps } from "./shared-read.ts";
 import { type SubscriptionStart, WatchSubscription } from "./watch-subscription.ts";
@@ -14,7 +14,7 @@ import { type SubscriptionStart, WatchSubscription } from "./watch-subscription.
 /** A request up to this size is sent again for each new watch. */
 const SMALL_REQUEST_BYTES = 1024;
 
-/** A read is also sent again once this share of its places is unused, because other watches may need them. */
+/** A read is also sent again once this share of its slots is unused, because other watches may need them. */
 const UNUSED_SHARE_MAX = 0.05;
 
 type Deps = Pick<SharedReadDeps, "store" | "clock" | "randomId" | "closed">;
@@ -27,11 +27,11 @@ export class SharedReads {
     this.#deps = {
       ...deps,
       beforeHold: (read) => this.#mergeInto(read),
-      freePlaces: (read) => this.#freePlaces(read),
+      freeSlots: (read) => this.#freeSlots(read),
     };
   }
 
-  /** `hadPlace` says that the watch has waited on the leader before, so that the limit `watchers` does not end it. */
+  /** `hadSlot` says that the watch has waited on the leader before, so that the limit `watchers` does not end it. */
   subscribe(start: SubscriptionStart): WatchSubscription {
     const subscription = new WatchSubscription(start, this.#deps.clock, () => {
       for (const read of this.#reads) read.remove(subscription);
@@ -49,7 +49,7 @@ export class SharedReads {
   /** An empty read goes to the end, because it is reused only if it has room for all watches behind it. */
   #reclaim(): void {
     this.#reads = [...this.#reads.filter(({ count }) => count > 0), ...this.#reads.filter(({ count }) => count === 0)];
-    for (const read of this.#reads) if (read.unusedPlaces > UNUSED_SHARE_MAX * read.count) read.sendAgain();
+    for (const read of this.#reads) if (read.unusedSlots > UNUSED_SHARE_MAX * read.count) read.sendAgain();
   }
 
   #after(read: SharedRead): SharedRead[] {
@@ -72,8 +72,8 @@ export class SharedReads {
       if (read.hasRoomFor([later])) for (const subscription of later.handOver()) read.add(subscription);
   }
 
-  /** The other reads may still hold the places of watches that have ended or moved. A merge frees those. */
-  async #freePlaces(refused: SharedRead): Promise<boolean> {
+  /** The other reads may still hold the slots of watches that have ended or moved. A merge frees those. */
+  async #freeSlots(refused: SharedRead): Promise<boolean> {
     if (this.#reads.length === 1) return false;
     this.#mergeInto(this.#reads.find((read) => read === refused || read.hasRoomFor(this.#after(read))) ?? refused);
     await Promise.all(this.#reads.map(({ cancelled }) => cancelled));

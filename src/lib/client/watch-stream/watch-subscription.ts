@@ -30,7 +30,7 @@ export interface SubscriptionStart extends KeySelection {
   readonly cursor: Decoded<Cursor>;
   /** The watch has every change that was made before this time. */
   readonly currentAtMs: number;
-  readonly hadPlace: boolean;
+  readonly hadSlot: boolean;
   readonly onCurrent: OnCurrent | undefined;
 }
 
@@ -55,7 +55,7 @@ export class WatchSubscription {
   /** Follows the buffered changes. */
   cursor: Decoded<Cursor>;
   /** The leader has had room for this watch under the limit `watchers`. */
-  hadPlace: boolean;
+  hadSlot: boolean;
   readonly #clock: Clock;
   readonly #onEnd: () => void;
   readonly #onCurrent: OnCurrent | undefined;
@@ -82,7 +82,7 @@ export class WatchSubscription {
     this.#currentAtMs = start.currentAtMs;
     this.#takenCurrentAtMs = start.currentAtMs;
     this.cursor = start.cursor;
-    this.hadPlace = start.hadPlace;
+    this.hadSlot = start.hadSlot;
     this.#takenPosition = start.cursor.position;
     this.#clock = clock;
     this.#onEnd = onEnd;

@@ -18,7 +18,7 @@ const tokenOf = (leader: Leader): number => leader?.token ?? 0;
 export async function* leadersOf(name: string, store: StoreAccess, signal: AbortSignal): AsyncGenerator<Leader, never> {
   let { leader: known } = await store.read({ observeElection: { name, knownToken: UNKNOWN_TOKEN } }, signal);
   yield known;
-  for (let hadPlace = false; ; hadPlace = true) {
+  for (let hadSlot = false; ; hadSlot = true) {
     let latest = known;
     let isOpen = true;
     let wake = (): void => {};
@@ -40,9 +40,9 @@ export async function* leadersOf(name: string, store: StoreAccess, signal: Abort
       known = latest;
       yield known;
     }
-    // An observer gives up its place between two streams, so it waits for a free one instead of failing.
+    // An observer gives up its slot between two streams, so it waits for a free one instead of failing.
     await ended.catch((error: unknown) =>
-      hadPlace && hasCode(error, "LIMIT_EXCEEDED") ? store.pauseBeforeRetry(signal) : Promise.reject(error),
+      hadSlot && hasCode(error, "LIMIT_EXCEEDED") ? store.pauseBeforeRetry(signal) : Promise.reject(error),
     );
   }
 }

@@ -3,7 +3,7 @@
  *
  * It follows the rules of `driver/driver.ts`:
  *
- * - The time is sampled after the inbox is drained.
+ * - The time is sampled after the batch is taken from the inbox.
  * - The deadline is checked after all queued events, so that a pause does not start an election.
  * - A held message is sent only after the save that it depends on.
  * - An exception in the election logic is a broken invariant, and stops the node.
@@ -82,7 +82,7 @@ export class ElectionDriver {
 
   constructor(deps: ElectionDeps) {
     this.#deps = deps;
-    this.#inbox = new Inbox(deps.clock, (drained) => this.#drain(drained));
+    this.#inbox = new Inbox(deps.clock, (batch) => this.#handleBatch(batch));
     this.#startedAtMs = deps.clock.nowMs();
     this.#announced = electionStatusOf(deps.state);
     this.#writer = new BallotWriter(deps.store, deps.ballot, {
@@ -171,7 +171,7 @@ export class ElectionDriver {
     this.#inbox.push(event);
   }
 
-  #drain({ events, nowMs, firedAtMs }: EventBatch<ElectionEvent>): void {
+  #handleBatch({ events, nowMs, firedAtMs }: EventBatch<ElectionEvent>): void {
     try {
       for (const event of events) this.#step(this.#withVoteDecision(event), nowMs);
       if (firedAtMs !== null && this.#deps.state.wakeAtMs <= firedAtMs) this.#step({ type: "wake" }, nowMs);

@@ -11,7 +11,7 @@ import type { NodeId, Term } from "../../raft/core/types.ts";
 import type { Ballot, ElectionMessage } from "./ports.ts";
 
 export type ElectionEvent =
-  /** The deadline `wakeAtMs` has passed. The driver drains its inbox first. */
+  /** The deadline `wakeAtMs` has passed. The driver handles its batch of events first. */
   | { readonly type: "wake" }
   /** For a vote request, `acceptable` is the result of the application's `grantVote`. For other messages it is true. */
   | { readonly type: "receive"; readonly message: ElectionMessage; readonly acceptable: boolean }

@@ -20,7 +20,7 @@ export interface NodeConditions {
 export interface LeaderChangeObserver {
   /** Called once the node can send and receive messages. */
   start(): void;
-  /** Called at the start of each drain. It shows that the event loop is running. */
+  /** Called at the start of each batch. It shows that the event loop is running. */
   beat(nowMs: number): void;
   /**
    * The time between these calls counts as work for clients. The calls may be nested. In the reverse order they

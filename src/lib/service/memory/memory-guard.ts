@@ -81,7 +81,7 @@ export class MemoryGuard {
   }
 
   /**
-   * Called in every drain. Returns a LoggedCommand if one is due, which the caller must append in this term or refuse.
+   * Called in every batch. Returns a LoggedCommand if one is due, which the caller must append in this term or refuse.
    */
   poll(nowMs: number): LeaderCommand | null {
     if (nowMs < this.#nextSampleMs) return null;

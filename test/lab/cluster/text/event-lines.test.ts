@@ -58,7 +58,7 @@ test("campaigns that are far apart in time are all printed", () => {
   ).toHaveLength(10);
 });
 
-test("a line can break without a partition, so its event says that later messages are lost only during one", () => {
+test("a link can break without a partition, so its event says that later messages are lost only during one", () => {
   expect(shown([{ type: "lineBroke", between: [["eu"], ["us"]] }])).toEqual([
     expect.stringMatching(/between \[eu\] and \[us\] broke .* while a partition separates them$/),
   ]);

@@ -112,7 +112,7 @@ test("a live scenario puts a client into a site, and isolates sites and clients"
   expect(result).toEqual({ failure: null, warnings: [] });
 });
 
-test("a live scenario warns of a power loss, and of a hold that has struck nothing", async () => {
+test("a live scenario warns of a power loss, and of a hold that has hit nothing", async () => {
   const { failure, warnings } = await play(`cluster of 3
     wait leader
     let f be follower

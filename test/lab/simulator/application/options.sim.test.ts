@@ -56,7 +56,7 @@ test.each<{ faults: SimulatedFault[]; losesClaims?: boolean }>([
   { faults: ["freeze"], losesClaims: true },
   { faults: ["deploy", "service"], losesClaims: false },
   { faults: ["cut", "nodes", "nats"] },
-])("with faults: $faults, the report counts the faults and what they have struck", async ({ faults, losesClaims }) => {
+])("with faults: $faults, the report counts the faults and what they have hit", async ({ faults, losesClaims }) => {
   const report = await simulate(busy, { seeds: 2, replicas: 2, forMs: 10_000, calmMs: 2000, faults });
   expect(report).toMatchObject({ seeds: 2, work: [{ kind: "locks" }], services: [{ name: "db" }] });
   expect([report.faults > 0, report.work[0].runs > 0]).toEqual([true, true]);

@@ -288,7 +288,7 @@ describe("when simulate() judges an application", () => {
 
   test("an error that also occurs without faults fails the run, even if faults were injected", async () => {
     const writeAfterRelease: Main = async ({ graft }) => {
-      // Faults are triggered by writes. These writes go on past forMs, so that no fault strikes the buggy write below.
+      // Faults are triggered by writes. These writes go on past forMs, so that no fault hits the buggy write below.
       for (let count = 0; count < 25; count++) await graft.kv.put("beat", "yes").then(() => sleep(200));
       await graft.locks.request("a", ({ kv }) => void sleep(100).then(() => kv.put("a", "late")));
     };

@@ -130,12 +130,12 @@ describe("the report of a simulation that passes", () => {
 
   test("warns of a lock's callback that never awaits anything, because no fault can interrupt it", async () => {
     const { warnings } = await run(({ graft }) => graft.locks.request("a", () => {}), { forMs: 500, faults: ["kill"] });
-    expect(warnings).toEqual([expect.stringContaining("Work that never waits cannot be struck")]);
+    expect(warnings).toEqual([expect.stringContaining("Work that never waits cannot be hit")]);
   });
 
   test("warns if no fault was injected into an application that uses no locks, elections or jobs", async () => {
     const { warnings } = await run(({ graft }) => graft.kv.put("a", ""), { forMs: 500, faults: ["service"] });
-    expect(warnings).toEqual([expect.stringContaining("No fault struck in any seed")]);
+    expect(warnings).toEqual([expect.stringContaining("No fault hit in any seed")]);
   });
 
   test("counts the replicas' crashes by cause, and does not count process.exit(0) as a crash", async () => {

@@ -22,7 +22,7 @@ const oneCall = ({ service }) => {
 };
 
 /**
- * Searches the seeds for a fault that strikes the first call of a service, and causes an event of `type` that lasts at
+ * Searches the seeds for a fault that hits the first call of a service, and causes an event of `type` that lasts at
  * least `forMs`.
  */
 async function faultThatCauses(type: string, forMs = 0): Promise<ApplicationFault> {
@@ -274,7 +274,7 @@ test("the report counts the calls and the faults of each service, and does not w
   });
 });
 
-test("the report lists the methods whose arguments rule out late requests, even if no fault has struck them", async () => {
+test("the report lists the methods whose arguments rule out late requests, even if no fault has hit them", async () => {
   const reportOf = (argument) =>
     simulate(
       ({ service }) => {

@@ -215,7 +215,7 @@ describe("merging repeated calls in a failure report", () => {
     ["a poll has two calls", "1a 1b 1a 1b 1a 1b", "1a 1b*3 1a*2"],
     ["the result changes and changes back", "1a=x 1a=x 1a=y 1a=x", "1a*2 1a 1a"],
     ["something new lies between two calls", "1a 1b 1a 1c 1a", "1a 1b 1a 1c 1a"],
-    ["a fault strikes another replica", "1a 1a 2! 1a 1a", "1a*2 2! 1a*2"],
+    ["a fault hits another replica", "1a 1a 2! 1a 1a", "1a*2 2! 1a*2"],
   ])("keeps every change of state visible when %s", (_, given, expected) => {
     const folded = foldPolls(given.split(" ").map(eventOf));
     const words = folded.map(({ who, text, repeats }) => `${who}${text}${repeats ? `*${repeats.times}` : ""}`);

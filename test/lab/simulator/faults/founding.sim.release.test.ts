@@ -9,7 +9,7 @@ import { DEFAULT_TIMING, FEATURE_LEVEL_MAX } from "../../../../src/lib/raft/core
 import { SEED } from "../../../support/seed.ts";
 
 const SEEDS_MAX = 300;
-const STRUCK_FOUNDING = / fault \w+: [\s\S]*founding end/;
+const FAULT_IN_FOUNDING = / fault \w+: [\s\S]*founding end/;
 
 /** Four nodes found a cluster of three. Without workloads a run is cheap. */
 const IDLE: Partial<Setup> = {
@@ -80,14 +80,14 @@ test("the nodes found their cluster although one dies while it is bound to a pro
 });
 
 test("the faults of a founding are replayed from the plan, and can be left out of it", async () => {
-  const { verdict, plan } = await runWith(STRUCK_FOUNDING);
+  const { verdict, plan } = await runWith(FAULT_IN_FOUNDING);
   const { seed, traceHash } = verdict;
   expect((await run({ seed, plan })).verdict.traceHash).toBe(traceHash);
   expect((await run({ seed, plan: [] })).verdict.faults).toEqual({});
 });
 
-test("with a faultMs of 0, no fault strikes the founding", async () => {
-  const { seed } = (await runWith(STRUCK_FOUNDING)).verdict;
+test("with a faultMs of 0, no fault hits the founding", async () => {
+  const { seed } = (await runWith(FAULT_IN_FOUNDING)).verdict;
   expect((await run({ seed, faultMs: 0 })).verdict.faults).toEqual({});
 });
 

@@ -61,7 +61,7 @@ describe("a scenario depends on its faults", () => {
   test.each([
     ["paper-slow-follower.scenario", "disk f slow", "disk followers slow", "one by one"],
     ["paper-rolling-restart.scenario", "stop n2", "stop n2 n3", "write without-n2"],
-  ])("%s fails when its fault strikes a majority", async (file, fault, ofMajority, claim) => {
+  ])("%s fails when its fault hits a majority", async (file, fault, ofMajority, claim) => {
     const scenario = parseScenario(textOf(file).replace(fault, ofMajority));
     expect((await simulateScenario(scenario, { seed: 1 })).failure?.text).toContain(claim);
   });

@@ -72,7 +72,7 @@ for (const count of [2, 4])
     }, "cluster of 1, network machine"),
   );
 
-/** Starts a replica of the job that never runs a tick, because another job occupies its only place under `maxRuns`. */
+/** Starts a replica of the job that never runs a tick, because another job occupies its only slot under `maxRuns`. */
 async function startBusyPeer(sim, options) {
   const busy = sim.client({ maxRuns: 1, logger: { debug() {}, info() {}, warn() {}, error() {} } });
   const long = busy.schedule("export", { cron: "@yearly" });

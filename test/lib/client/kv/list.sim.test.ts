@@ -1,7 +1,7 @@
 /** A list without `limit` and `after` shows all keys of its prefix, at one moment. */
 import { afterEach, expect, test, vi } from "vitest";
 import { z } from "zod";
-import { newLine } from "../../../../src/lab/simulator/environment/line.ts";
+import { newHostLink } from "../../../../src/lab/simulator/environment/host-link.ts";
 import { CLUSTER_NAME } from "../../../../src/lab/simulator/scenario/environment.ts";
 import type { Kv } from "../../../../src/lib/client/kv/kv.ts";
 import { commandsOver } from "../../../../src/lib/client/session/connect.ts";
@@ -18,7 +18,7 @@ async function fill(kv: Kv): Promise<void> {
     await kv.transact({ write: KEYS.slice(first, first + 100).map((put) => ({ put, value: "1" })) });
 }
 
-async function takeAllPlaces(sim: Simulation): Promise<void> {
+async function takeAllSlots(sim: Simulation): Promise<void> {
   const client = sim.client();
   await client.limits.set({ watchers: 1 });
   const observer = client.election("other").observe();
@@ -95,7 +95,7 @@ test.each<[string, (sim: Simulation) => Promise<() => ReturnType<List>>]>([
   [
     "at the limit watchers",
     async (sim) => {
-      await takeAllPlaces(sim);
+      await takeAllSlots(sim);
       return () => sim.client().kv.list("p/");
     },
   ],
@@ -117,13 +117,13 @@ test.each<[string, (sim: Simulation) => Promise<() => ReturnType<List>>]>([
 const DOCUMENT_BYTES = 20_000;
 
 /**
- * Stores 150 documents, and lists them over a line of 1 MB/s, while `write` is called every `everyMs`. Returns the
+ * Stores 150 documents, and lists them over a link of 1 MB/s, while `write` is called every `everyMs`. Returns the
  * list, and the bytes that the reader has received, as a multiple of those of the documents.
  */
 async function listBeside(sim: Simulation, list: List, everyMs: number, write: (count: number) => Promise<unknown>) {
   const { kv } = sim.client();
   for (let at = 0; at < 150; at++) await kv.put(`p/a/${at}`, new Uint8Array(DOCUMENT_BYTES));
-  const reader = sim.client({ line: newLine(1e6), callTimeoutMs: 15_000 });
+  const reader = sim.client({ hostLink: newHostLink(1e6), callTimeoutMs: 15_000 });
   const sizes = () => reader.traffic.received / (150 * DOCUMENT_BYTES);
   let hasEnded = false;
   const listing = list(reader.kv).finally(() => (hasEnded = true));
@@ -139,7 +139,7 @@ async function listBeside(sim: Simulation, list: List, everyMs: number, write: (
 }
 
 test(
-  "a list ends, and shows one moment, although the documents move faster than its line can follow",
+  "a list ends, and shows one moment, although the documents move faster than its link can follow",
   simulated(async (sim) => {
     const { kv } = sim.client();
     const moves: { from: string; to: string; revision: number }[] = [];
@@ -193,7 +193,7 @@ test(
   simulated(async (sim) => {
     const client = sim.client();
     await fill(client.kv);
-    await takeAllPlaces(sim);
+    await takeAllSlots(sim);
     const { items } = await listBehindBursts(sim, LISTS[0][1], async () => {});
     expect(items.map(({ key }) => key)).toEqual(KEYS);
   }, "cluster of 1"),

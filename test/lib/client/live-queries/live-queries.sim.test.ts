@@ -388,7 +388,7 @@ describe("the end of an iteration", () => {
 
 describe("the limit watchers", () => {
   test(
-    "all live queries of a client take one place, and those of the next client fail after their first result",
+    "all live queries of a client take one slot, and those of the next client fail after their first result",
     withHalls(async (sim) => {
       const { client, commands, watch } = sim.hall();
       await client.limits.set({ watchers: 1 });
@@ -404,7 +404,7 @@ describe("the limit watchers", () => {
   );
 
   test(
-    "a live query that begins just after the client's last one has ended takes over its place",
+    "a live query that begins just after the client's last one has ended takes over its slot",
     withHalls(async (sim) => {
       const { client, commands, watch } = sim.hall();
       await client.limits.set({ watchers: 1 });
@@ -422,7 +422,7 @@ describe("the limit watchers", () => {
   );
 
   test(
-    "a live query whose place was taken between two results goes on, but a new one of its client fails",
+    "a live query whose slot was taken between two results goes on, but a new one of its client fails",
     withHalls(async (sim) => {
       const { client, commands, watch } = sim.hall();
       await client.limits.set({ watchers: 1 });
@@ -444,7 +444,7 @@ describe("the limit watchers", () => {
   );
 
   test(
-    "a live query that waits for a place gets a change that another one has learned of during its pause",
+    "a live query that waits for a slot gets a change that another one has learned of during its pause",
     withHalls(async (sim) => {
       const { client, commands, watch } = sim.hall();
       await client.limits.set({ watchers: 1 });

@@ -1,6 +1,6 @@
 /** Live queries may get their results later, but must leave the leader and the connection to other calls. */
 import { expect, test } from "vitest";
-import { newLine } from "../../../../src/lab/simulator/environment/line.ts";
+import { newHostLink } from "../../../../src/lab/simulator/environment/host-link.ts";
 import { consume, type Halls, withHalls } from "./halls.ts";
 
 /** Starts `each` different live queries on each of `clients` clients, and waits for their first results. */
@@ -119,7 +119,7 @@ test(
   "on a slow connection, rounds leave most of the bandwidth free",
   withHalls(async (sim) => {
     const { commands } = sim.hall();
-    const { client, watch } = sim.hall({ line: newLine(100_000) });
+    const { client, watch } = sim.hall({ hostLink: newHostLink(100_000) });
     const all = Array.from({ length: 100 }, (_, input) => consume(watch.count(input)));
     await sim.until(() => all.every(({ results }) => results.length > 0));
     const { sent } = client.traffic;
@@ -133,7 +133,7 @@ test(
   "a round is not sent if its consumers have left during the pause",
   withHalls(async (sim) => {
     const { commands } = sim.hall();
-    const { watch } = sim.hall({ line: newLine(50_000) });
+    const { watch } = sim.hall({ hostLink: newHostLink(50_000) });
     const stop = new AbortController();
     const all = Array.from({ length: 100 }, (_, input) => consume(watch.count(input, stop)));
     await sim.until(() => all.every(({ results }) => results.length === 1));

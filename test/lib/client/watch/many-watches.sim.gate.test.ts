@@ -61,7 +61,7 @@ test(
 );
 
 test(
-  "at the limit on watchers, a new watch gets the place of one that has just ended, and only the one after it fails",
+  "at the limit on watchers, a new watch gets the slot of one that has just ended, and only the one after it fails",
   simulated(async (sim) => {
     const writer = sim.client();
     const client = sim.client();
@@ -78,7 +78,7 @@ test(
 );
 
 test(
-  "watches that a client has replaced leave their places to other clients",
+  "watches that a client has replaced leave their slots to other clients",
   simulated(async (sim) => {
     const client = sim.client();
     const other = sim.client();

@@ -1,6 +1,6 @@
 /** Watches of one key, mirrors, and typed JSON keys, on a simulated cluster. */
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { newLine } from "../../../../src/lab/simulator/environment/line.ts";
+import { newHostLink } from "../../../../src/lab/simulator/environment/host-link.ts";
 import { HOLD_MS } from "../../../../src/lib/client/calls/store-access.ts";
 import type { JsonBatch } from "../../../../src/lib/client/kv/json-kv.ts";
 import type { InputSchema } from "../../../../src/lib/service/typed-machine/definition.ts";
@@ -107,7 +107,7 @@ describe("kv.mirror, a local copy of a prefix", () => {
     "never reports an ageMs that makes it look fresher than it is, while it catches up over a slow link",
     simulated(async (sim) => {
       const { kv } = sim.client();
-      const mirror = await sim.client({ line: newLine(500_000) }).kv.mirror();
+      const mirror = await sim.client({ hostLink: newHostLink(500_000) }).kv.mirror();
       await Promise.all(Array.from({ length: 20 }, (_, at) => kv.put(`k${at}`, new Uint8Array(200_000))));
       const writtenAtMs = sim.now;
       await sim.until(() => mirror.ageMs < sim.now - writtenAtMs);

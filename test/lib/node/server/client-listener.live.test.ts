@@ -246,9 +246,9 @@ describe("the client listener", () => {
   });
 
   test("drops an answer while it is disconnected from NATS, and counts the drop", async () => {
-    const line = await FaultyProxy.start(broker.port);
-    cleanups.push(() => line.close());
-    const link = await linkTo("n1", line.url);
+    const proxy = await FaultyProxy.start(broker.port);
+    cleanups.push(() => proxy.close());
+    const link = await linkTo("n1", proxy.url);
     const clientListener = new NatsClientListener({ link, clusterName: "zy", clusterId: "c1", nodeId: "n1" });
     const requested = new Promise<Respond>((resolve) => clientListener.open((_, respond) => resolve(respond)));
     await settled(link);
@@ -256,8 +256,8 @@ describe("the client listener", () => {
     void requester.request(PROPOSE, codec.encodeRequest(propose), WAIT_MS);
     const respond = await requested;
     const down = new Promise<void>((resolve) => link.watch({ onDown: () => resolve() }));
-    line.hold();
-    line.cut();
+    proxy.hold();
+    proxy.cut();
     await down;
     respond({ type: "ok", index: 1, result: new Uint8Array() });
     expect([clientListener.counters.droppedDisconnected, requester.waiting]).toEqual([1, 1]);
@@ -324,14 +324,14 @@ describe("a client's Requester", () => {
       () => {},
     );
     await link.flush();
-    const line = await FaultyProxy.start(broker.port);
-    cleanups.push(() => line.close());
-    const other = await linkTo("client", line.url);
+    const proxy = await FaultyProxy.start(broker.port);
+    cleanups.push(() => proxy.close());
+    const other = await linkTo("client", proxy.url);
     const requester = new CountingRequester({ link: other, clusterName: "zy" });
     await other.flush();
     const requested = requester.request(PROPOSE, new Uint8Array([1]), WAIT_MS);
-    line.hold();
-    line.cut();
+    proxy.hold();
+    proxy.cut();
     expect(await requested).toEqual({ kind: "disconnected", wasSent: true });
     expect(await requester.request(PROPOSE, new Uint8Array([1]), WAIT_MS)).toEqual({
       kind: "disconnected",

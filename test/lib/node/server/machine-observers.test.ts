@@ -1,6 +1,6 @@
 /** How the leader holds, wakes and paces the clients of live queries. */
 import { describe, expect, test } from "vitest";
-import { REST_MS_MAX } from "../../../../src/lib/node/server/coordinator/machine-observers.ts";
+import { COOLDOWN_MS_MAX } from "../../../../src/lib/node/server/coordinator/machine-observers.ts";
 import { ClientAccount } from "../../../../src/lib/node/server/flow/client-accounts.ts";
 import { RefusalCode } from "../../../../src/lib/wire/store-codec.ts";
 import { StoreLeader } from "./store-leader.ts";
@@ -57,7 +57,7 @@ test("a client whose time is over gets the same version", () => {
   expect([waitMsOf(leader, read), read.result.machineVersion]).toEqual([HOLD_MS, version]);
 });
 
-test("a node that leads again dismisses its held and resting clients, and has another version for the same state", () => {
+test("a node that leads again dismisses its held clients and those in a cooldown, and has another version for the same state", () => {
   const leader = new StoreLeader();
   const version = versionOf(leader);
   const reads = [observe(leader, version), observe(leader, "old", clientAfterRound(leader, 100))];
@@ -99,7 +99,7 @@ test("another namespace learns nothing about the state machine", () => {
 describe("the rest after a client's queries", () => {
   test.each([
     [19.9, 60],
-    [5000, REST_MS_MAX],
+    [5000, COOLDOWN_MS_MAX],
   ])("a round of %d ms delays the next version by %d ms, and only that one", (costMs, restMs) => {
     const leader = new StoreLeader();
     const client = clientAfterRound(leader, costMs);

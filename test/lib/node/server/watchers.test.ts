@@ -10,7 +10,7 @@ function rig() {
   state.applyLeaderCommand({ elapsedMs: 0, expiredLeases: [], history: 7 }, 1);
   const watchers = new Watchers(state, {
     messageBytesMax: () => 1_000_000,
-    placesTaken: () => 0,
+    slotsTaken: () => 0,
     requestPoll: () => {},
   });
   const turns: (() => void)[] = [];

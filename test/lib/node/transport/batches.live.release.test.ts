@@ -209,16 +209,16 @@ describe("requests that a client makes in one event-loop turn", () => {
 
   test("fail as disconnected when the link drops, with wasSent false for those still being batched", async () => {
     const { link, messages } = await leader();
-    const line = await FaultyProxy.start(broker.port);
-    cleanups.push(() => line.close());
+    const proxy = await FaultyProxy.start(broker.port);
+    cleanups.push(() => proxy.close());
     const clock = new VirtualClock();
-    const client = await newRequester(clock, line.url);
+    const client = await newRequester(clock, proxy.url);
     client.sendRequest(proposal(1));
     await settled(client.link, link);
     client.sendRequest(proposal(2));
     const down = new Promise<void>((resolve) => client.link.watch({ onDown: () => resolve() }));
-    line.hold();
-    line.cut();
+    proxy.hold();
+    proxy.cut();
     await down;
     clock.pass(0);
     expect(client.outcomes).toEqual([

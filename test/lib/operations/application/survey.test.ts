@@ -59,7 +59,7 @@ test("a lock is named once a request has waited for more than 10 s, although eac
   ]);
 });
 
-test("a semaphore with one long holder is no finding while its other places change hands", () => {
+test("a semaphore with one long holder is no finding while its other slots change hands", () => {
   const leader = new StoreLeader();
   clientOf(leader, "batch").claim("api", { limit: 2 });
   leader.pass(60_000);

@@ -42,7 +42,7 @@ class Fixture {
   });
 
   /** Passes these writes to the persister as one batch, as the driver does in one event-loop turn. */
-  drain(...effects: PersistEffect[]): void {
+  batch(...effects: PersistEffect[]): void {
     for (const effect of effects) this.persister.add(effect);
     this.persister.flush();
   }
@@ -51,7 +51,7 @@ class Fixture {
 describe("the Persister, which writes the Raft core's state to disk", () => {
   test("confirms a write, and sends the messages that wait for it, only after the sync", () => {
     const fixture = new Fixture();
-    fixture.drain(write(1));
+    fixture.batch(write(1));
     expect(fixture.storage.writing).toBe(true);
     expect([fixture.released, fixture.confirmed]).toEqual([[], []]);
     fixture.storage.sync();
@@ -62,7 +62,7 @@ describe("the Persister, which writes the Raft core's state to disk", () => {
     const fixture = new Fixture();
     fixture.persister.add(write(1));
     fixture.persister.notifyWhenDurable(() => fixture.released.push(-1));
-    fixture.drain(write(2));
+    fixture.batch(write(2));
     expect([fixture.released, fixture.persister.durable.term]).toEqual([[], 0]);
     fixture.storage.sync();
     expect([fixture.released, fixture.persister.durable.term]).toEqual([[1, -1, 2], 2]);
@@ -73,12 +73,12 @@ describe("the Persister, which writes the Raft core's state to disk", () => {
   test("runs a notifyWhenDurable callback without waiting for log entries, but never ahead of an earlier callback", () => {
     const fixture = new Fixture();
     const entries = [{ type: "noOp", index: 1, term: 1 }] as const;
-    fixture.drain({ ...write(1, null), entries });
+    fixture.batch({ ...write(1, null), entries });
     fixture.persister.notifyWhenDurable(() => fixture.released.push(-1));
     expect(fixture.released).toEqual([-1]);
-    fixture.drain(write(2));
+    fixture.batch(write(2));
     fixture.persister.notifyWhenDurable(() => fixture.released.push(-2));
-    fixture.drain({ ...write(3, null), entries });
+    fixture.batch({ ...write(3, null), entries });
     fixture.storage.sync();
     fixture.persister.notifyWhenDurable(() => fixture.released.push(-3));
     expect(fixture.released).toEqual([-1, 1]);
@@ -88,7 +88,7 @@ describe("the Persister, which writes the Raft core's state to disk", () => {
 
   test("merges the writes of one event-loop turn into one write, with the latest term and vote", () => {
     const fixture = new Fixture();
-    fixture.drain(write(1), write(2), write(3));
+    fixture.batch(write(1), write(2), write(3));
     expect(fixture.storage.appended).toEqual([
       { formation: null, hardState: { term: 3, votedFor: null }, entries: [], restartFrom: null },
     ]);
@@ -101,13 +101,13 @@ describe("the Persister, which writes the Raft core's state to disk", () => {
   test("stores the later entries when two writes in one batch cover the same log indexes", () => {
     const noOp = (index: number, term: number) => ({ type: "noOp", index, term }) as const;
     const fixture = new Fixture();
-    fixture.drain(
+    fixture.batch(
       { ...write(1, null), entries: [noOp(1, 1), noOp(2, 1), noOp(3, 1)] },
       { ...write(2, null), entries: [noOp(4, 1)] },
       { ...write(3, null), entries: [noOp(2, 2)] },
     );
     fixture.storage.sync();
-    fixture.drain(
+    fixture.batch(
       { ...write(4, null), entries: [noOp(3, 2)] },
       { ...write(5, null), entries: [noOp(1, 3), noOp(2, 3)] },
     );
@@ -119,8 +119,8 @@ describe("the Persister, which writes the Raft core's state to disk", () => {
 
   test("batches everything that arrives during a write into one further write", () => {
     const fixture = new Fixture();
-    fixture.drain(write(1));
-    for (let writeId = 2; writeId <= 40; writeId++) fixture.drain(write(writeId));
+    fixture.batch(write(1));
+    for (let writeId = 2; writeId <= 40; writeId++) fixture.batch(write(writeId));
     expect(fixture.storage.appended).toHaveLength(1);
     fixture.storage.sync();
     expect(fixture.released).toEqual([1]);
@@ -133,8 +133,8 @@ describe("the Persister, which writes the Raft core's state to disk", () => {
 
   test("holds back an answer that needs no write until earlier writes complete, and adds no sync for it", () => {
     const fixture = new Fixture();
-    fixture.drain(write(1));
-    fixture.drain(write(2, null));
+    fixture.batch(write(1));
+    fixture.batch(write(2, null));
     expect(fixture.released).toEqual([]);
     fixture.storage.sync();
     expect(fixture.released).toEqual([1, 2]);
@@ -144,7 +144,7 @@ describe("the Persister, which writes the Raft core's state to disk", () => {
 
   test("still stores the term and vote when they are batched with a later write that has none", () => {
     const fixture = new Fixture();
-    fixture.drain(write(1), write(2, null));
+    fixture.batch(write(1), write(2, null));
     expect(fixture.storage.appended).toEqual([
       { formation: null, hardState: { term: 1, votedFor: null }, entries: [], restartFrom: null },
     ]);
@@ -153,11 +153,11 @@ describe("the Persister, which writes the Raft core's state to disk", () => {
 
   test("sends, confirms and writes nothing more after a write has failed", () => {
     const fixture = new Fixture();
-    fixture.drain(write(1));
-    fixture.drain(write(2), write(3, null));
+    fixture.batch(write(1));
+    fixture.batch(write(2), write(3, null));
     fixture.storage.fail(new Error("EIO"));
-    fixture.drain(write(4, null));
-    fixture.drain(write(5));
+    fixture.batch(write(4, null));
+    fixture.batch(write(5));
     expect(fixture.failures.map(({ message }) => message)).toEqual(["EIO"]);
     expect([fixture.released, fixture.confirmed]).toEqual([[], []]);
     expect(fixture.storage.appended).toHaveLength(1);
@@ -165,20 +165,20 @@ describe("the Persister, which writes the Raft core's state to disk", () => {
 
   test("writes and sends nothing once stopped, even when the pending write completes", () => {
     const fixture = new Fixture();
-    fixture.drain(write(1));
-    fixture.drain(write(2));
+    fixture.batch(write(1));
+    fixture.batch(write(2));
     fixture.persister.stop();
     fixture.storage.sync();
-    fixture.drain(write(3, null));
+    fixture.batch(write(3, null));
     expect([fixture.released, fixture.confirmed]).toEqual([[], []]);
     expect(fixture.storage.appended).toHaveLength(1);
     expect(fixture.failures).toEqual([]);
   });
 
   test("sends each waiting message once, in order, and only after its write is durable, however writes and syncs interleave", () => {
-    const drain = fc.array(fc.boolean(), { minLength: 1, maxLength: 4 });
+    const batch = fc.array(fc.boolean(), { minLength: 1, maxLength: 4 });
     fc.assert(
-      fc.property(fc.array(fc.option(drain), { maxLength: 40 }), (acts) => {
+      fc.property(fc.array(fc.option(batch), { maxLength: 40 }), (acts) => {
         const fixture = new Fixture();
         let writeId = 0;
         let lastWritten = 0;
@@ -190,7 +190,7 @@ describe("the Persister, which writes the Raft core's state to disk", () => {
               if (changes) lastWritten = writeId;
               return write(writeId, changes ? { term: writeId, votedFor: null } : null);
             });
-            fixture.drain(...effects);
+            fixture.batch(...effects);
           }
           const left = fixture.released.length;
           expect(fixture.released).toEqual(Array.from({ length: left }, (_, i) => i + 1));

@@ -84,7 +84,7 @@ async function catchUp({ link, entries, entryBytes, bySnapshot = false, syncMs =
   });
   expect(follower.machine.restores).toBe(bySnapshot ? 1 : 0);
   const neededBytes = entries * entryBytes;
-  const result = { ...seen, tookMs, lineMs: neededBytes / link.bytesPerMs, overhead: seen.carriedBytes / neededBytes };
+  const result = { ...seen, tookMs, linkMs: neededBytes / link.bytesPerMs, overhead: seen.carriedBytes / neededBytes };
   return result;
 }
 
@@ -97,11 +97,11 @@ describe("over a link of low bandwidth", () => {
   ])(
     "a follower catches up at nearly the link's speed, keeps receiving heartbeats and does not campaign (case: %s)",
     async (_, options) => {
-      const { tookMs, lineMs, overhead, longestWaitMs, hasCampaigned } = await catchUp(options);
+      const { tookMs, linkMs, overhead, longestWaitMs, hasCampaigned } = await catchUp(options);
       expect(hasCampaigned).toBe(false);
       expect(longestWaitMs).toBeLessThan(500);
       expect(overhead).toBeLessThan(1.2);
-      expect(tookMs).toBeLessThan(1.4 * lineMs);
+      expect(tookMs).toBeLessThan(1.4 * linkMs);
     },
   );
 });

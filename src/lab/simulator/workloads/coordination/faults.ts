@@ -26,10 +26,10 @@ export function clientFaults(tools: FaultTools, workload: ClientFaultTarget): Fa
   const isDeletable = namespace !== DEFAULT_NAMESPACE;
 
   /**
-   * Strikes a process, with a bias towards those that hold a claim. Its namespace is sometimes deleted and created
+   * Hits a process, with a bias towards those that hold a claim. Its namespace is sometimes deleted and created
    * meanwhile, so that it misses both, and takes its lease, its session and its cursors to the new namespace.
    */
-  const onVictim = (strike: (victim: ClientProcess, forMs: number) => unknown) => (): string | null => {
+  const onVictim = (hit: (victim: ClientProcess, forMs: number) => unknown) => (): string | null => {
     const { ttlMs } = workload;
     const processes = workload.processes.filter(({ isSpared }) => !isSpared);
     if (processes.length === 0) return null;
@@ -37,7 +37,7 @@ export function clientFaults(tools: FaultTools, workload: ClientFaultTarget): Fa
     const victim = rng.pick(holders.length > 0 && rng.chance(0.7) ? holders : processes);
     const forMs = ttlMs * rng.between(0.5, 3);
     victim.busyUntilMs = loop.nowMs + forMs;
-    if (strike(victim, forMs) === false) return null;
+    if (hit(victim, forMs) === false) return null;
     const isDeleted = isDeletable && rng.chance(0.35) && operator.recreate();
     return `${victim.name} for ${Math.round(forMs)} ms${isDeleted ? `, while ${namespace} is deleted` : ""}`;
   };

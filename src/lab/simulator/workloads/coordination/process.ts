@@ -45,7 +45,7 @@ export class ClientProcess extends SimulatedProcess implements WorkloadProcess {
   /** Called when `close` has returned, with the time that it took on the process's clock. */
   onClosed: (tookMs: number) => void = () => undefined;
   /**
-   * No further fault of clients strikes the process, because that could repair the damage of the
+   * No further fault of clients hits the process, because that could repair the damage of the
    * last one before it is seen.
    */
   isSpared = false;

@@ -95,7 +95,7 @@ export class CoordinationWorkload implements Workload {
     this.#hostNames = Array.from({ length: hosts }, (_, at) => `${prefix}${at + 1}`);
   }
 
-  /** The processes that a fault can strike. */
+  /** The processes that a fault can hit. */
   get processes(): ClientProcess[] {
     return [...this.#running.values()].map(({ process }) => process).filter(({ isAlive }) => isAlive);
   }

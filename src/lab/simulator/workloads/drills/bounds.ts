@@ -13,7 +13,7 @@ import type { EpisodeSite } from "../../faults/episodes.ts";
 export interface DrillSite extends EpisodeSite {
   /** Those that have run before the drills. */
   readonly workloads: readonly string[];
-  /** The bandwidth of each node's line in bytes per second. */
+  /** The bandwidth of each node's link in bytes per second. */
   readonly nodeRate: number;
 }
 

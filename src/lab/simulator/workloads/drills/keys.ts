@@ -95,11 +95,11 @@ export async function largeWrites(drill: Drill): Promise<void> {
   await drill.settle();
   const writes = writers.map(({ graft }) => drill.track(graft.kv.put(drill.name, new Uint8Array(LARGE_BYTES))));
   // A value reaches the leader, leaves it once for each other node, and reaches that node.
-  const lineMs = (drill.site.nodes + 1) * LARGE_BYTES * byteMs;
+  const linkMs = (drill.site.nodes + 1) * LARGE_BYTES * byteMs;
   const bound = {
     "the request and its answer": 2 * clientMs,
     [`${WRITERS} commits`]: WRITERS * commitMs,
-    "their bytes": WRITERS * lineMs,
+    "their bytes": WRITERS * linkMs,
   };
   await drill.within("a queued large write", bound, () => writes.every((isDone) => isDone()));
 }

@@ -68,7 +68,7 @@ const firstWriteBound = ({ steps }: Drill): TimeBound => ({
   "the write": steps.writeMs,
 });
 
-/** Resolves to the leader that `fail` has struck. */
+/** Resolves to the leader that `fail` has hit. */
 async function failOver(
   drill: Drill,
   fault: string,

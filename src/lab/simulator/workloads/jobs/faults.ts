@@ -8,13 +8,13 @@ export function jobFaults(tools: FaultTools, workload: JobsWorkload, alive: () =
   const { rng, broker } = tools;
   const durationMs = (): number => Math.round(workload.ttlMs * rng.between(0.3, 2.5));
 
-  /** Strikes a replica, with a bias towards the one that began the latest tick. */
-  const onReplica = (strike: (victim: JobReplica) => unknown) => (): string | null => {
+  /** Hits a replica, with a bias towards the one that began the latest tick. */
+  const onReplica = (hit: (victim: JobReplica) => unknown) => (): string | null => {
     const replicas = alive().filter(({ host }) => !host.isPaused);
     if (replicas.length === 0) return null;
     const runner = replicas.find(({ name }) => name === workload.ticks.attempts.at(-1)?.runner);
     const victim = runner !== undefined && rng.chance(0.5) ? runner : rng.pick(replicas);
-    strike(victim);
+    hit(victim);
     return victim.name;
   };
 

@@ -11,14 +11,14 @@ import * as core from "./core.ts";
 import type { ScheduleJob } from "./job.ts";
 import type { RecordPart } from "./record.ts";
 import { TickRun } from "./run.ts";
-import type { PlaceOwner } from "./run-places.ts";
+import type { SlotOwner } from "./run-slots.ts";
 import { idOfRun, RUNS_KEPT, type ScheduleState, SKEW_MS_MAX, type StoredRun } from "./state.ts";
 import { hasTimesOf } from "./ticks.ts";
 
 /**
  * What a check needs from its replica. The check takes places in the dispatcher's `starts` and `runs` for this owner.
  */
-export interface CheckOwner extends PlaceOwner {
+export interface CheckOwner extends SlotOwner {
   /** Returns when the replica may begin a run that became due at `readyMs`, given the records that it has just read. */
   earliestStartMs(readyMs: number): number;
 }
@@ -37,8 +37,8 @@ export type CheckResult =
   /** Nothing is due in this turn. */
   | { readonly type: "sleep"; readonly untilMs: number }
   | { readonly type: "ran"; readonly ending: core.Ending }
-  /** A run is due, but must wait for a place in the dispatcher's `runs`. */
-  | { readonly type: "noPlace"; readonly kind: core.StartKind; readonly overdueMs: number }
+  /** A run is due, but must wait for a slot in the dispatcher's `runs`. */
+  | { readonly type: "noSlot"; readonly kind: core.StartKind; readonly overdueMs: number }
   /**
    * A run is due, but this replica has failed recently, and must give the other replicas until `untilMs` to begin it.
    */
@@ -148,7 +148,7 @@ export class ScheduleCheck {
   }
 
   /**
-   * Begins a run: takes a place, takes the claim, and stores the start. The next step then finds a run with the token
+   * Begins a run: takes a slot, takes the claim, and stores the start. The next step then finds a run with the token
    * of this claim, and calls the work.
    */
   async #begin(step: core.StartStep, turn: CheckTurn, nowMs: number): Promise<CheckResult | null> {
@@ -159,10 +159,10 @@ export class ScheduleCheck {
       const earliestMs = this.#owner.earliestStartMs(readyMs);
       if (nowMs < earliestMs) return { type: "tooEarly", untilMs: earliestMs };
     }
-    // If no place is free, store that the tick is owed. Without that write, a replica that starts later would count the
+    // If no slot is free, store that the tick is owed. Without that write, a replica that starts later would count the
     // tick as missed.
     if (!dispatcher.runs.take(this.#owner, kind))
-      return state === record.state ? { type: "noPlace", kind, overdueMs } : await this.#write({ state }, missed);
+      return state === record.state ? { type: "noSlot", kind, overdueMs } : await this.#write({ state }, missed);
     if (this.#claim === null) return await this.#acquire(turn, { isRunning: false });
     if (this.#isOver) return { type: "outdated" };
     const begun = core.begun(step, settings, { runner: deps.clientName, startedMs: nowMs, token: this.#claim.token });
@@ -270,7 +270,7 @@ export class ScheduleCheck {
 
   /**
    * Repeats `call` through outages. If a limit refuses the call, as a full store refuses a new schedule, the schedule
-   * gives up its place in `starts`, so that it does not hold up the other schedules.
+   * gives up its slot in `starts`, so that it does not hold up the other schedules.
    */
   #persist<T>(call: () => Promise<T>): Promise<T> {
     return this.#job.persist(call, this.#job.stop, () => this.#job.dispatcher.starts.leave(this.#owner));

@@ -46,7 +46,7 @@ export interface ReplicaView {
 
 /**
  * The kind of a start, which depends on how often its tick has been interrupted. Any interrupted tick may be the one
- * that crashes the process, so `run-places.ts` uses the kind to keep such ticks from running at the same time.
+ * that crashes the process, so `run-slots.ts` uses the kind to keep such ticks from running at the same time.
  */
 export type StartKind =
   /** The tick has not been interrupted. */

@@ -11,7 +11,7 @@ import { limitsOf } from "../../limits.ts";
 import { type JobDeps, JobTask } from "../job.ts";
 import type { ScheduleSettings } from "./core.ts";
 import { SchedulePeers } from "./peers.ts";
-import { type PlaceOwner, RunPlaces } from "./run-places.ts";
+import { RunSlots, type SlotOwner } from "./run-slots.ts";
 import { CHANGED_KEY, CONTROLS_PREFIX, SCHEDULES_PREFIX, SKEW_MS_MAX } from "./state.ts";
 
 /**
@@ -46,15 +46,15 @@ export const dispatchers = new WeakMap<JobDeps, Dispatcher>();
 export class Dispatcher extends JobTask {
   readonly peers = new SchedulePeers(this, SCHEDULES_PREFIX);
   /**
-   * Limits the checks in progress. A schedule holds a place from the beginning of a check until the check ends or calls
+   * Limits the checks in progress. A schedule holds a slot from the beginning of a check until the check ends or calls
    * the work.
    */
-  readonly starts = new RunPlaces(this.deps.context.clock, STARTS_UNDER_WAY_MAX);
+  readonly starts = new RunSlots(this.deps.context.clock, STARTS_UNDER_WAY_MAX);
   /**
-   * Limits the runs to `maxRuns`. A schedule takes a place before it takes the claim, and holds it until its run has
+   * Limits the runs to `maxRuns`. A schedule takes a slot before it takes the claim, and holds it until its run has
    * ended.
    */
-  readonly runs = new RunPlaces(this.deps.context.clock, this.deps.maxRuns);
+  readonly runs = new RunSlots(this.deps.context.clock, this.deps.maxRuns);
   readonly batcher = new WriteBatcher(this.deps);
   /** True if, at the last `readQuota`, the store had no quota or used less than half of it. */
   hasRoom = false;
@@ -92,7 +92,7 @@ export class Dispatcher extends JobTask {
     if (this.#schedules.size === 0) this.end();
   }
 
-  leavePlaces(owner: PlaceOwner): void {
+  leaveSlots(owner: SlotOwner): void {
     this.starts.leave(owner);
     this.runs.leave(owner);
   }

@@ -17,15 +17,15 @@ import { LastPlace } from "./last-place.ts";
 import { SKEW_MS_MAX } from "./state.ts";
 
 type Phase =
-  /** The replica has no timer set. It waits for a notification, or for a place in the dispatcher's `runs`. */
+  /** The replica has no timer set. It waits for a notification, or for a slot in the dispatcher's `runs`. */
   | "waiting"
   /** The replica waits until a tick or a retry is due. */
   | "sleeping"
-  /** The replica waits for the end of another replica's run, or for a place for a last start. */
+  /** The replica waits for the end of another replica's run, or for a slot for a last start. */
   | "following"
   /** Something is due, and the replica gives those before it in the order time to begin the run. */
   | "yielding"
-  /** The replica's turn has come, and it waits for a place in the dispatcher's `starts`. */
+  /** The replica's turn has come, and it waits for a slot in the dispatcher's `starts`. */
   | "queued"
   /** The replica checks the records, and makes a run if one is due. */
   | "checking";
@@ -78,7 +78,7 @@ export class ScheduleReplica implements Dispatched, CheckOwner {
     return this.job.untilDrained(async () => {
       await this.#checked;
       this.#enter("waiting");
-      dispatcher.leavePlaces(this);
+      dispatcher.leaveSlots(this);
       dispatcher.remove(this);
     });
   }
@@ -113,16 +113,16 @@ export class ScheduleReplica implements Dispatched, CheckOwner {
     this.#turn = { ...this.#turn, isFirst: false };
     this.#enter("waiting");
     dispatcher.starts.leave(this);
-    // Extend the current turn while the run waits for a place. If the replica had to wait for a new turn when the place
-    // becomes free, it would lose the place again.
-    if (result.type === "noPlace") this.#turn = { ...this.#turn, wokenMs: this.job.deps.wallMs() };
+    // Extend the current turn while the run waits for a slot. If the replica had to wait for a new turn when the slot
+    // becomes free, it would lose the slot again.
+    if (result.type === "noSlot") this.#turn = { ...this.#turn, wokenMs: this.job.deps.wallMs() };
     else dispatcher.runs.leave(this);
     if (result.type === "ran") this.#noteRun(result.ending);
     this.#leftToOthersUntilMs = result.type === "tooEarly" ? result.untilMs : null;
     if (this.#check.hasStaleKeys) this.#wake(record.revisions.state);
     else this.#continueAfter(result);
-    // A place may have become free while the check was ending.
-    if (result.type === "noPlace" && dispatcher.runs.take(this, result.kind)) this.checkSoon();
+    // A slot may have become free while the check was ending.
+    if (result.type === "noSlot" && dispatcher.runs.take(this, result.kind)) this.checkSoon();
   }
 
   #continueAfter(result: CheckResult): void {
@@ -137,7 +137,7 @@ export class ScheduleReplica implements Dispatched, CheckOwner {
         return this.#yieldAgain(result.untilMs);
       case "taken":
         return this.#follow();
-      case "noPlace":
+      case "noSlot":
         // A last start needs a timer, because it stops waiting for other interrupted ticks when it becomes overdue.
         return result.kind === "last" ? this.#follow(result.overdueMs) : this.#check.markStateStale();
       case "paused":
@@ -203,7 +203,7 @@ export class ScheduleReplica implements Dispatched, CheckOwner {
   }
 
   /**
-   * Waits while another replica runs a tick, or while a last start has no place. The replica wakes at the earliest of
+   * Waits while another replica runs a tick, or while a last start has no slot. The replica wakes at the earliest of
    * three times:
    * - the next tick, because a run usually ends before then;
    * - after `ttlMs`, when the lease of a dead runner may have ended;

@@ -12,7 +12,7 @@
  *    once, and the others after a short delay (`replica.ts`).
  * 2. The replica checks the schedule (`check.ts`). It reads the state (`record.ts`), and asks `core.ts` for the next
  *    step. `ticks.ts` decides there whether the tick is owed, or is skipped because it was missed or fell into a pause.
- * 3. The replica takes a place among its client's runs (`run-places.ts`) and the claim, and stores the run as
+ * 3. The replica takes a slot among its client's runs (`run-slots.ts`) and the claim, and stores the run as
  *    *running*. The others find the claim taken or the tick done, and wait for the next tick.
  * 4. `run.ts` calls the work, watches its time limit and the control, and stores how it has ended (`run-state.ts`).
  * 5. After a success, or a failure without a retry, the run is *final*, and the same write moves the state to the next

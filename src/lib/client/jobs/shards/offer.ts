@@ -10,7 +10,7 @@ import type { JobTask } from "../job.ts";
 import { ReplicaRoster } from "../roster.ts";
 import { countOf, parseShardList, replicaIdOf } from "./state.ts";
 
-const REST: Backoff = { firstMs: 30_000, maxMs: 600_000 };
+const COOLDOWN: Backoff = { firstMs: 30_000, maxMs: 600_000 };
 /**
  * During a crash loop, a replica below this age takes no shard that another replica offers. In a crash loop all new
  * replicas stay unproven for a long time, and unproven replicas share equally. So without this age, the crashing
@@ -24,7 +24,7 @@ export class ShardOffer<Shard> extends ReplicaRoster {
   readonly #declined = new Set<Shard>();
   /** The shards that this replica withholds until it is `AGE_MS_MIN` old. */
   readonly #deferred = new Set<Shard>();
-  #rests = 0;
+  #cooldowns = 0;
   #blocks = 0;
   #lastTroubleMs = Number.NEGATIVE_INFINITY;
 
@@ -60,20 +60,20 @@ export class ShardOffer<Shard> extends ReplicaRoster {
   }
 
   /**
-   * Withholds `shards` until the end of a rest period, and begins one if none is running. Each rest is twice as long as
-   * the previous one, up to ten minutes, so a shard that fails on every replica moves less and less often.
+   * Withholds `shards` until the end of a cooldown, and begins one if none is running. Each cooldown is twice as long
+   * as the previous one, up to ten minutes, so a shard that fails on every replica moves less and less often.
    */
   decline(shards: readonly Shard[]): void {
     this.#noteTrouble();
-    if (this.#declined.size === 0) void this.#rest();
+    if (this.#declined.size === 0) void this.#coolDown();
     for (const shard of shards) this.#declined.add(shard);
     this.onChange();
   }
 
   #noteTrouble(): void {
     const nowMs = this.task.deps.context.clock.nowMs();
-    if (nowMs - this.#lastTroubleMs > 2 * REST.maxMs) {
-      this.#rests = 0;
+    if (nowMs - this.#lastTroubleMs > 2 * COOLDOWN.maxMs) {
+      this.#cooldowns = 0;
       this.#blocks = 0;
     }
     this.#lastTroubleMs = nowMs;
@@ -86,8 +86,8 @@ export class ShardOffer<Shard> extends ReplicaRoster {
     this.onChange();
   }
 
-  async #rest(): Promise<void> {
-    await abortablePause(this.task.deps.context.clock, backoffMs(REST, this.#rests++), this.task.stop);
+  async #coolDown(): Promise<void> {
+    await abortablePause(this.task.deps.context.clock, backoffMs(COOLDOWN, this.#cooldowns++), this.task.stop);
     this.#declined.clear();
     this.onChange();
   }

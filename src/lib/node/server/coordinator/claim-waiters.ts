@@ -19,7 +19,7 @@ interface Waiter extends HeldQuery {
   readonly answer: () => void;
 }
 
-type ObserverDeps = Pick<WatchersDeps, "placesTaken" | "requestPoll">;
+type ObserverDeps = Pick<WatchersDeps, "slotsTaken" | "requestPoll">;
 
 const claimTopic = (leaseId: string, claim: number): string => `${claim} ${leaseId}`;
 
@@ -56,7 +56,7 @@ export class ClaimWaiters {
       leaseVersion: leases.get(leaseId)?.version ?? 0,
     });
     if (queues.claim(leaseId, id)?.token !== 0) return reply.send(result());
-    // A claim has one client. An earlier query is one that the client has given up, so it takes no place here.
+    // A claim has one client. An earlier query is one that the client has given up, so it takes no slot here.
     this.#answer(this.#claims.take(claimTopic(leaseId, id)));
     this.#claims.hold({
       topics: [claimTopic(leaseId, id)],
@@ -67,19 +67,19 @@ export class ClaimWaiters {
   }
 
   /**
-   * An observer with credit is held again after each push, unless its place was taken while it
+   * An observer with credit is held again after each push, unless its slot was taken while it
    * waited in the fair queue.
    */
   observe(name: string, knownToken: number, reply: StoreReply): void {
-    const { placesTaken, requestPoll } = this.#deps;
+    const { slotsTaken, requestPoll } = this.#deps;
     const result = (): StoreResult => {
       const claim = leadingClaim(this.#state, name);
       return { leader: claim && { client: claim.lease.client, token: claim.token, value: claim.value } };
     };
     if ((leadingClaim(this.#state, name)?.token ?? 0) !== knownToken) return reply.send(result());
-    checkLimit(this.#state.limits, "watchers", placesTaken() + 1);
+    checkLimit(this.#state.limits, "watchers", slotsTaken() + 1);
     const answer = (): void => {
-      if (placesTaken() >= this.#state.limits.watchers) return reply.send(result());
+      if (slotsTaken() >= this.#state.limits.watchers) return reply.send(result());
       if (!reply.push(result())) return;
       const { wakeAtMs } = this;
       this.#observers.hold(observer);

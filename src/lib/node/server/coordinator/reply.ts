@@ -15,7 +15,7 @@ import {
 } from "../../../service/ports/client-listener.ts";
 import type { StoreResult } from "../../../wire/store-codec.ts";
 
-/** What a message costs besides its result. This also limits the number of small messages on a client's line. */
+/** What a message costs besides its result. This also limits the number of small messages on a client's connection. */
 const MESSAGE_COST_BYTES = 256;
 
 /** The last message of a stream may be empty, which says only that the client must ask again. */

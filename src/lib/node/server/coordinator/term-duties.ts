@@ -84,12 +84,12 @@ export class TermDuties {
     };
     this.#watchers = new Watchers(state, {
       messageBytesMax: () => Math.min(link.payloadBytesMax, RESPONSE_BYTES_MAX) - RESULT_OVERHEAD_BYTES,
-      placesTaken: () => this.watcherCount,
+      slotsTaken: () => this.watcherCount,
       requestPoll: pollSoon,
     });
     this.#grants = new GrantStreams(state);
     this.#machine = namespace.name === DEFAULT_NAMESPACE ? new MachineObservers(state, deps) : null;
-    this.#waiters = new ClaimWaiters(state, { placesTaken: () => this.watcherCount, requestPoll: pollSoon });
+    this.#waiters = new ClaimWaiters(state, { slotsTaken: () => this.watcherCount, requestPoll: pollSoon });
     const mayProbe = (subject: string): boolean => mayReplyTo(clusterName, namespace.name, subject);
     this.#probes = new PresenceProbes(link, state, mayProbe, (id) => {
       const lease = state.leases.get(id);

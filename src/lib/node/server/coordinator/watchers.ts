@@ -38,7 +38,7 @@ export interface WatchersDeps {
   /** Returns the size of the largest result that can be sent. */
   readonly messageBytesMax: () => number;
   /** Returns how much of the limit `watchers` is in use. */
-  readonly placesTaken: () => number;
+  readonly slotsTaken: () => number;
   readonly requestPoll: () => void;
 }
 
@@ -234,7 +234,7 @@ export class Watchers {
   }
 
   /**
-   * Moves watchers that were taken from `#held` past the steps that have no change for them, and frees their places.
+   * Moves watchers that were taken from `#held` past the steps that have no change for them, and frees their slots.
    */
   #caughtUp(watchers: readonly Watcher[]): readonly Watcher[] {
     for (const watcher of watchers) watcher.position = Math.max(watcher.position, this.#scanned);
@@ -255,17 +255,17 @@ export class Watchers {
 
   /** A stream that is up to date is held again. One that is behind ends, so its client sets the pace. */
   #answer(history: History, watcher: Watcher, watch: WatchResult): void {
-    const hasRoom = this.#deps.placesTaken() + watcher.count <= this.#state.limits.watchers;
+    const hasRoom = this.#deps.slotsTaken() + watcher.count <= this.#state.limits.watchers;
     if (watch.reset || watch.moreChanges || !hasRoom) watcher.reply.send({ watch });
     else if (watcher.reply.push({ watch })) this.#hold(history, watcher, watch);
   }
 
   /** Refuses a query by throwing, if `count` more watches may not wait. */
   #checkRoom(count: number): void {
-    checkLimit(this.#state.limits, "watchers", this.#deps.placesTaken() + count);
+    checkLimit(this.#state.limits, "watchers", this.#deps.slotsTaken() + count);
   }
 
-  /** Frees the places of watchers that were taken from `#held` or `#searching`, and returns the watchers. */
+  /** Frees the slots of watchers that were taken from `#held` or `#searching`, and returns the watchers. */
   #released(watchers: readonly Watcher[]): readonly Watcher[] {
     for (const { count } of watchers) this.#heldWatches -= count;
     return watchers;

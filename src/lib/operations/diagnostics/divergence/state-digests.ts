@@ -13,9 +13,9 @@ import type { StateDigest, StatePart } from "../../../service/ports/divergence.t
 import type { ComparedState } from "./compared-state.ts";
 import { DigestSchedule, type Occasion } from "./digest-schedule.ts";
 
-/** Hashing rests after each slice, so that requests do not wait behind it. */
+/** Hashing has a cooldown after each slice, so that requests do not wait behind it. */
 const SLICE_BYTES = 64 * 1024;
-const REST_MS = 2;
+const COOLDOWN_MS = 2;
 
 const KEPT_MAX = 64;
 
@@ -104,13 +104,13 @@ export class StateDigests {
   async #hashChunks(chunks: SnapshotStream): Promise<{ digest: string; bytes: number } | null> {
     const hash = createHash("sha256");
     let bytes = 0;
-    let restedAt = 0;
+    let cooledDownAt = 0;
     for await (const chunk of chunks) {
       hash.update(chunk);
       bytes += chunk.length;
-      if (bytes - restedAt < SLICE_BYTES) continue;
-      restedAt = bytes;
-      await new Promise<void>((resolve) => this.#clock.at(this.#clock.nowMs() + REST_MS, resolve));
+      if (bytes - cooledDownAt < SLICE_BYTES) continue;
+      cooledDownAt = bytes;
+      await new Promise<void>((resolve) => this.#clock.at(this.#clock.nowMs() + COOLDOWN_MS, resolve));
       if (this.#isClosed) return null;
     }
     return { digest: hash.digest("hex").slice(0, 16), bytes };

@@ -1,6 +1,6 @@
 /**
  * Takes and restores snapshots (Raft paper §7), and orders that work with the sending and receiving of chunks
- * (`snapshot-sender.ts`, `snapshot-receiver.ts`). The work is asynchronous and never blocks a drain.
+ * (`snapshot-sender.ts`, `snapshot-receiver.ts`). The work is asynchronous and never blocks a batch.
  *
  * Invariants:
  * - One snapshot is written at a time. An incoming snapshot takes priority over a local one, because a node that needs
@@ -153,7 +153,7 @@ export class SnapshotManager {
     this.takeNow();
   }
 
-  /** Takes the entries up to `index` out of the log, with a snapshot if need be. Call this after each drain. */
+  /** Takes the entries up to `index` out of the log, with a snapshot if need be. Call this after each batch. */
   dropEntries(index: Index): void {
     const { log, snapshot } = this.#state;
     if (log.base.index >= index || log.durableIndex < index || this.#stateMachine.restoring !== null) return;

@@ -119,7 +119,7 @@ export class CommandTrials {
   }
 
   /**
-   * Call this at the end of each drain. The log may be shorter than expected, because the core can refuse proposals.
+   * Call this at the end of each batch. The log may be shorter than expected, because the core can refuse proposals.
    */
   afterBatch(): void {
     const { log, role } = this.#deps.state;

@@ -47,7 +47,7 @@ export class EarlyQueries {
     this.#requestIds.add(requestId);
   }
 
-  /** Call this at the end of each drain. */
+  /** Call this at the end of each batch. */
   poll(): void {
     if (this.#requestIds.size === 0) return;
     const end = this.mustWait ? this.#refusal : RELEASED;

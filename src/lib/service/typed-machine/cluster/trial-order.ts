@@ -66,7 +66,7 @@ export class TrialOrder {
   }
 
   /**
-   * Returns since when `waiting` has held up the place that a new command of `clientId` would get, or Infinity if
+   * Returns since when `waiting` has held up the slot that a new command of `clientId` would get, or Infinity if
    * the new command would pass it. Another client takes only one turn before the order is decided again, so only its
    * wait for that turn counts.
    */

@@ -1,6 +1,6 @@
 /** Real clients send typed commands to a simulated cluster whose network or disks are slow, in virtual time. */
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { newLine } from "../../../../../src/lab/simulator/environment/line.ts";
+import { newHostLink } from "../../../../../src/lab/simulator/environment/host-link.ts";
 import { OutcomeWindow } from "../../../../../src/lib/service/typed-machine/cluster/outcome-window.ts";
 import { defineMachine } from "../../../../../src/lib/service/typed-machine/definition.ts";
 import { TypedMachine } from "../../../../../src/lib/service/typed-machine/typed-machine.ts";
@@ -32,7 +32,7 @@ async function on<Result>(site: Site, body: (sim: Simulation) => Promise<Result>
     node.createStateMachine = () => new TypedMachine(pages);
     node.disk.slowMs = site.syncMs ?? 0;
     environment.conditions.extraHopMs.set(node.id, (site.distanceMs ?? 0) / 2);
-    environment.lines.set(node.id, newLine(site.bytesPerSecond ?? 125e6));
+    environment.hostLinks.set(node.id, newHostLink(site.bytesPerSecond ?? 125e6));
   }
   await environment.form();
   let isOver = false;

@@ -86,7 +86,7 @@ export class StateComparison {
     return tally !== null && prevails(tally.digest, tally.reports, tally.awaited.length);
   }
 
-  /** Call this after each drain, on every member. */
+  /** Call this after each batch, on every member. */
   poll(): void {
     this.#awaited = [];
     if (!this.#isComparing) {

@@ -4,7 +4,7 @@ import { Rng } from "../../../../src/lab/rng.ts";
 import { SimulatedBroker } from "../../../../src/lab/simulator/environment/broker.ts";
 import { EventLoop } from "../../../../src/lab/simulator/environment/event-loop.ts";
 import { Host } from "../../../../src/lab/simulator/environment/host.ts";
-import { newLine, wireBytesOf } from "../../../../src/lab/simulator/environment/line.ts";
+import { newHostLink, wireBytesOf } from "../../../../src/lab/simulator/environment/host-link.ts";
 import { LinkConditions } from "../../../../src/lab/simulator/environment/link-conditions.ts";
 
 /** The host "slow" has a bandwidth of 1,000 bytes a millisecond, and there is no latency. */
@@ -12,8 +12,8 @@ async function network() {
   const loop = new EventLoop();
   const rng = new Rng("line");
   const conditions = new LinkConditions(rng, { hopMs: [0, 0], spikeChance: 0, spikeMs: 0 });
-  const lines = new Map([["slow", newLine(1_000_000)]]);
-  const broker = new SimulatedBroker({ loop, rng, conditions, lines, onDelivery: () => undefined });
+  const hostLinks = new Map([["slow", newHostLink(1_000_000)]]);
+  const broker = new SimulatedBroker({ loop, rng, conditions, hostLinks, onDelivery: () => undefined });
   const arrivals: string[] = [];
   const connect = (name: string, subject: string) => {
     const link = broker.connect(name, new Host({ loop, clockRate: 1, onTurn: () => undefined }));

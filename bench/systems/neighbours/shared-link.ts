@@ -1,5 +1,5 @@
 /**
- * A host's line of limited bandwidth, as a TCP proxy on loopback. All connections share one FIFO buffer in each
+ * A host's link of limited bandwidth, as a TCP proxy on loopback. All connections share one FIFO buffer in each
  * direction. When the buffer is full, the senders wait and take turns, as TCP makes them do at a real
  * bottleneck. Nothing is lost.
  */
@@ -7,7 +7,7 @@ import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import { pause } from "../../clusters/waits.ts";
 
-/** The buffer holds what the line carries in this time. */
+/** The buffer holds what the link carries in this time. */
 const BUFFER_MS = 50;
 const PIECE_BYTES = 4096;
 /** A timer cannot wait for less than this, so a piece that is due sooner leaves at once. */
@@ -71,7 +71,7 @@ class Direction {
   }
 }
 
-export class SharedLine {
+export class SharedLink {
   readonly #forward: Direction;
   readonly #back: Direction;
   readonly #servers: Server[] = [];
@@ -86,7 +86,7 @@ export class SharedLine {
     return [this.#forward.carriedBytes, this.#back.carriedBytes];
   }
 
-  /** Resolves to a port whose connections reach `port` over this line. */
+  /** Resolves to a port whose connections reach `port` over this link. */
   async route(port: number): Promise<number> {
     const server = createServer({ noDelay: true, allowHalfOpen: true }, (near) => {
       const far = connect({ port, host: "127.0.0.1", noDelay: true, allowHalfOpen: true });

@@ -1,16 +1,16 @@
 /**
- * A host's line with a delay that can change, as a TCP proxy on loopback. Its bandwidth is not limited, and it
+ * A host's link with a delay that can change, as a TCP proxy on loopback. Its bandwidth is not limited, and it
  * lasts as long as the process.
  */
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { pause } from "../../clusters/waits.ts";
 
-export class LongLine {
+export class LongLink {
   /** The delay in each direction. */
   delayMs = 0;
 
-  /** Resolves to a port whose connections reach `port` over this line. */
+  /** Resolves to a port whose connections reach `port` over this link. */
   async route(port: number): Promise<number> {
     const server = createServer({ noDelay: true }, (near) => {
       const far = connect({ port, host: "127.0.0.1", noDelay: true });

@@ -126,13 +126,13 @@ describe("after a long pause of its process", () => {
 });
 
 describe("applying committed entries", () => {
-  /** Calls `work`, and returns how often the driver then scheduled a pass over its queued events (a drain). */
-  function drainsOf(rig: Awaited<ReturnType<typeof follower>>, work: () => void): number {
+  /** Calls `work`, and returns how often the driver then scheduled a pass over its queued events (a batch). */
+  function batchesOf(rig: Awaited<ReturnType<typeof follower>>, work: () => void): number {
     const requested = vi.spyOn(rig.clock, "afterInput");
     work();
-    const drains = requested.mock.calls.length;
+    const batches = requested.mock.calls.length;
     requested.mockRestore();
-    return drains;
+    return batches;
   }
 
   test("answers the client in the same event-loop turn as the commit", async () => {
@@ -140,7 +140,7 @@ describe("applying committed entries", () => {
     const requested = rig.propose("x");
     rig.clock.settle();
     rig.sync();
-    expect(drainsOf(rig, () => rig.acknowledge("n2", 1, 2))).toBe(1);
+    expect(batchesOf(rig, () => rig.acknowledge("n2", 1, 2))).toBe(1);
     expect(rig.state.appliedIndex).toBe(2);
     expect(requested.answers).toHaveLength(1);
   });
@@ -161,7 +161,7 @@ describe("applying committed entries", () => {
       if (index === 1) rig.arrive("n2", 1, heartbeat(3, count));
       if (rig.sentOf("heartbeatAck").some(({ body }) => body.round === 3)) receivedAt ||= index;
     };
-    expect(drainsOf(rig, () => rig.receiveHeartbeat("n2", 1, 2, count))).toBeGreaterThan(1);
+    expect(batchesOf(rig, () => rig.receiveHeartbeat("n2", 1, 2, count))).toBeGreaterThan(1);
     expect(rig.state.appliedIndex).toBe(count);
     expect(receivedAt).toBeGreaterThan(1);
   });
@@ -321,7 +321,7 @@ describe("a leader that loses its connection to NATS", () => {
   });
 });
 
-test("a leader counts a drain as work for clients only from a client's request until its answer", async () => {
+test("a leader counts a batch as work for clients only from a client's request until its answer", async () => {
   let depth = 0;
   const steps: boolean[] = [];
   const ignore = () => undefined;

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { RunPlaces } from "../../../../src/lib/client/jobs/schedules/run-places.ts";
+import { RunSlots } from "../../../../src/lib/client/jobs/schedules/run-slots.ts";
 
 /**
- * `RunPlaces` is a semaphore for the runs of one client. Requests one permit for each of `kinds`. In the result,
+ * `RunSlots` is a semaphore for the runs of one client. Requests one permit for each of `kinds`. In the result,
  * `atOnce` lists the requests that were granted at once, `called` those granted later, and `timers` the timers that are
  * set.
  */
@@ -18,11 +18,11 @@ function ask(kinds, maxRuns) {
     nowMs = atMs;
     for (const timer of [...timers]) if (timer.atMs <= atMs && timers.delete(timer)) timer.fire();
   };
-  const places = new RunPlaces({ nowMs: () => nowMs, at }, maxRuns);
+  const slots = new RunSlots({ nowMs: () => nowMs, at }, maxRuns);
   const called = [];
   const owners = kinds.map((_, index) => ({ patienceMs: 15_000 * index, checkSoon: () => called.push(index) }));
-  const atOnce = [...kinds.keys()].filter((index) => places.take(owners[index], kinds[index]));
-  return { places, owners, timers, called, atOnce, advanceTo };
+  const atOnce = [...kinds.keys()].filter((index) => slots.take(owners[index], kinds[index]));
+  return { slots, owners, timers, called, atOnce, advanceTo };
 }
 
 test.each([
@@ -60,9 +60,9 @@ test.each([
 ])(
   "a client starts each run at once or makes it wait, by this rule: %s",
   (_, maxRuns, kinds, expectedAtOnce, afterFirst) => {
-    const { places, owners, called, atOnce } = ask(kinds, maxRuns);
+    const { slots, owners, called, atOnce } = ask(kinds, maxRuns);
     expect(atOnce).toEqual(expectedAtOnce);
-    places.leave(owners[0]);
+    slots.leave(owners[0]);
     expect(called).toEqual(afterFirst);
   },
 );
@@ -80,9 +80,9 @@ test("an interrupted tick waits at most patienceMs for another job's final attem
 });
 
 test("an interrupted tick that is waiting for another job restarts after patienceMs, even if a third job starts meanwhile", () => {
-  const { places, called, advanceTo } = ask(["last", "repeated"]);
+  const { slots, called, advanceTo } = ask(["last", "repeated"]);
   advanceTo(10_000);
-  expect(places.take({ patienceMs: 15_000, checkSoon() {} }, "overdue")).toBe(true);
+  expect(slots.take({ patienceMs: 15_000, checkSoon() {} }, "overdue")).toBe(true);
   advanceTo(15_000);
   expect(called).toEqual([1]);
 });
@@ -96,10 +96,10 @@ test("a tick's final attempt waits at most patienceMs for another job that has s
 });
 
 test("when another job starts out of turn, a tick's final attempt waits a full patienceMs for it, however long it has waited already", () => {
-  const { places, owners, called, advanceTo } = ask(["last", "last"]);
+  const { slots, owners, called, advanceTo } = ask(["last", "last"]);
   advanceTo(100_000);
-  places.take({ patienceMs: 15_000, checkSoon() {} }, "overdue");
-  places.leave(owners[0]);
+  slots.take({ patienceMs: 15_000, checkSoon() {} }, "overdue");
+  slots.leave(owners[0]);
   advanceTo(114_999);
   expect(called).toEqual([]);
   advanceTo(115_000);
@@ -107,17 +107,17 @@ test("when another job starts out of turn, a tick's final attempt waits a full p
 });
 
 test("two final attempts that have waited patienceMs for a job that started out of turn then run one right after the other", () => {
-  const { places, owners, called, advanceTo } = ask(["overdue", "last", "last"]);
+  const { slots, owners, called, advanceTo } = ask(["overdue", "last", "last"]);
   advanceTo(30_000);
-  places.leave(owners[1]);
+  slots.leave(owners[1]);
   expect(called).toEqual([1, 2]);
 });
 
 test("an interrupted tick does not restart while maxRuns runs are in progress, however long it has waited", () => {
-  const { places, owners, called, advanceTo } = ask(["last", "repeated", "first"], 2);
+  const { slots, owners, called, advanceTo } = ask(["last", "repeated", "first"], 2);
   advanceTo(15_000);
   expect(called).toEqual([]);
-  places.leave(owners[2]);
+  slots.leave(owners[2]);
   expect(called).toEqual([1]);
 });
 
@@ -127,17 +127,17 @@ test.each([
 ])(
   "when an interrupted tick waits to restart during another job's last try, its timer is removed if %s",
   (_, leaving) => {
-    const { places, owners, timers } = ask(["last", "repeated"]);
+    const { slots, owners, timers } = ask(["last", "repeated"]);
     expect(timers.size).toBe(1);
-    places.leave(owners[leaving]);
+    slots.leave(owners[leaving]);
     expect(timers.size).toBe(0);
   },
 );
 
 test("a job's final attempt waits until another job's final attempt has ended, so that one crash cannot fail both", () => {
-  const { places, owners, called, advanceTo } = ask(["last", "last"]);
+  const { slots, owners, called, advanceTo } = ask(["last", "last"]);
   advanceTo(3_600_000);
-  expect([places.take(owners[1], "last"), called]).toEqual([false, []]);
-  places.leave(owners[0]);
+  expect([slots.take(owners[1], "last"), called]).toEqual([false, []]);
+  slots.leave(owners[0]);
   expect(called).toEqual([1]);
 });

@@ -1,6 +1,6 @@
 /**
- * Limits the bandwidth between a host and NATS. A `Line` is that network link, and carries a fixed number of bytes each
- * second in each direction. All connections of the host share it, and frames leave in the order in which they were
+ * Limits the bandwidth between a host and NATS. A `HostLink` is that network link, and carries a fixed number of bytes
+ * each second in each direction. All connections of the host share it, and frames leave in the order in which they were
  * queued. The queue has no limit, because the buffers of a real NATS client and server are very large.
  */
 
@@ -10,8 +10,8 @@ const HEADER_BYTES = 60;
 export const wireBytesOf = (subject: string, reply: string, payload: Uint8Array): number =>
   HEADER_BYTES + subject.length + reply.length + payload.length;
 
-/** One direction of a line. */
-export class LineQueue {
+/** One direction of a link. */
+export class HostLinkQueue {
   readonly #bytesPerMs: number;
   #freeAtMs = 0;
 
@@ -26,12 +26,12 @@ export class LineQueue {
   }
 }
 
-export interface Line {
-  readonly toBroker: LineQueue;
-  readonly toClient: LineQueue;
+export interface HostLink {
+  readonly toBroker: HostLinkQueue;
+  readonly toClient: HostLinkQueue;
 }
 
-export const newLine = (bytesPerSecond: number): Line => ({
-  toBroker: new LineQueue(bytesPerSecond),
-  toClient: new LineQueue(bytesPerSecond),
+export const newHostLink = (bytesPerSecond: number): HostLink => ({
+  toBroker: new HostLinkQueue(bytesPerSecond),
+  toClient: new HostLinkQueue(bytesPerSecond),
 });

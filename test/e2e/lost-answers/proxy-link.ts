@@ -20,7 +20,7 @@ function readOperations(socket: Socket, onOperation: (words: string[], whole: Bu
   });
 }
 
-export class Line {
+export class ProxyLink {
   url = "";
   /** True once the request that `dropAnswersAfter` waits for has been sent. */
   hasSent = false;
@@ -29,12 +29,12 @@ export class Line {
   readonly #sockets = new Set<Socket>();
   readonly #server = createServer();
 
-  static async to(port: number): Promise<Line> {
-    const line = new Line();
-    line.#server.on("connection", (near) => line.#carry(near, connect(port, "127.0.0.1")));
-    await once(line.#server.listen(0, "127.0.0.1"), "listening");
-    line.url = `nats://127.0.0.1:${(line.#server.address() as AddressInfo).port}`;
-    return line;
+  static async to(port: number): Promise<ProxyLink> {
+    const link = new ProxyLink();
+    link.#server.on("connection", (near) => link.#carry(near, connect(port, "127.0.0.1")));
+    await once(link.#server.listen(0, "127.0.0.1"), "listening");
+    link.url = `nats://127.0.0.1:${(link.#server.address() as AddressInfo).port}`;
+    return link;
   }
 
   /** After the first such request, no message reaches the client. The server's errors and pongs still do. */

@@ -1,11 +1,11 @@
 /**
- * A line that can be slow or silent: a client's connection, or the way to a disk. Like TCP, it loses nothing and keeps
- * the order. A new delay also applies to what is in transit, so a line that heals delivers everything at once.
+ * A link that can be slow or silent: a client's connection, or the way to a disk. Like TCP, it loses nothing and keeps
+ * the order. A new delay also applies to what is in transit, so a link that heals delivers everything at once.
  */
 import type { Timer } from "../../lib/platform/clock.ts";
 import { type FaultTimers, realFaultTimers } from "./timers.ts";
 
-export class SlowLine {
+export class SlowLink {
   readonly #timers: FaultTimers;
   readonly #inTransit = new Set<{ readonly sentAtMs: number; readonly arrive: () => void }>();
   #delayMs = 0;
@@ -20,7 +20,7 @@ export class SlowLine {
     return this.#delayMs === 0 && this.#inTransit.size === 0;
   }
 
-  /** Infinity makes the line silent. */
+  /** Infinity makes the link silent. */
   setDelay(delayMs: number): void {
     this.#delayMs = delayMs;
     this.#deliverDue();
