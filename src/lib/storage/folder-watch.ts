@@ -18,7 +18,10 @@ const CHECK_EVERY_MS = 250;
 /** While nothing is written, no data is at risk, and this many checks in a row are left out. */
 const IDLE_SKIPS = 3;
 
-/** Errors that say that a path leads nowhere. Others, such as EACCES or EIO, do not show that the data is gone. */
+/**
+ * Errors that say that a path leads nowhere. Others, such as EACCES or EIO, do not show that the data is gone. So a
+ * stale mount (ESTALE) is noticed only when the next write fails.
+ */
 const GONE = new Set(["ENOENT", "ENOTDIR", "ELOOP", "ENOTCONN", "ENODEV"]);
 
 /**

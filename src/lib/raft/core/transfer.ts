@@ -50,6 +50,10 @@ export function expectedWaitMs(state: ServerState, leader: Leader, nowMs: number
   return catchUpMs(state, Math.max(ownMs, majoritySyncMs(state, leader, ownMs, nowMs)));
 }
 
+/**
+ * A transfer ends after three syncs of its target at the latest (`latestMs`). A sync counts as `HUNG_SYNC_MS` at most,
+ * so that is within 75 s, unless the shortest election timeout is longer.
+ */
 export function newTransfer(state: ServerState, leader: Leader, to: NodeId, by: TransferBy, nowMs: number): Transfer {
   const target = leader.progress.get(to);
   const latestMs = nowMs + catchUpMs(state, target === undefined ? 0 : reportedSyncMs(target));

@@ -51,6 +51,8 @@ export function comparedState(
     replacedAt: () => typed?.commandsEndIndex ?? 0,
     capture: () =>
       isShared() ? [captureStore(), ["machine", new CheckedStateMachine(own).snapshot()]] : [captureStore()],
+    // Only a snapshot shows the size of a state machine of bytes. So after a state has shrunk, the pause between two
+    // digests stays long until the next snapshot.
     bytes: () => Math.max(store.footprint().bytes, typed?.stateBytes ?? 0, snapshots.latest?.bytes ?? 0),
   };
 }

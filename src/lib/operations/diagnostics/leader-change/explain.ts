@@ -372,6 +372,9 @@ function othersThatFailed(known: Facts, lost: Lost): Verdict | null {
 /**
  * Detects that a node ended in the interval, from a report of the node, its supervisor or the leader, or from a
  * restart. A restart does not count if the previous instance had ended, or had stopped answering the leader, earlier.
+ *
+ * While a cluster starts, there may be no record of a node's previous instance. Its first start can then be taken for
+ * a restart after a crash, and its quick restart for a first start, which yields `partition`.
  */
 function endWithin(id: NodeId, { fromMs, untilMs }: TimeSpan, { leads, all }: Facts, lost: Lost): Verdict | null {
   if (lost.stopped?.includes(id)) return blame("shutdown", id);

@@ -9,7 +9,8 @@
  * - An idle leader therefore appends an entry first. It repeats its configuration, which every release accepts.
  * - A node that does not lead may keep the index, because it will send its next chunk in a later term.
  * - The leader's entry may need the very follower that waits for the snapshot. A leader that commits nothing for an
- *   election timeout therefore steps down, and replaces the snapshot as a follower.
+ *   election timeout therefore steps down, and replaces the snapshot as a follower. The recorded cause is a failed
+ *   disk. While there is no space for the new snapshot, this can repeat, and only the node's log says why.
  */
 import type { Event } from "../../core/event.ts";
 import { lastPosition } from "../../core/log.ts";
