@@ -5,6 +5,9 @@
  * at a leader change or a restart. A TTL begins only at the first such entry after the name was set, because that entry
  * may report time that passed before the name was set.
  *
+ * The leader takes 1% off the time in each entry, and rounds down to whole milliseconds (`store-clock.ts`). Keys that
+ * expire steadily cause an entry every 10 ms. At worst 10.1 ms then count as 9, so every TTL ends about 12% late.
+ *
  * Invariant: the store's clock never advances by more than the real time between two entries, so a name never expires
  * early.
  */

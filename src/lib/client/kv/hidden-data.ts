@@ -3,6 +3,12 @@
  * Data is hidden if the schema has stripped a name or an item, or has replaced a value. Trimming a text, changing its
  * case or making a number of it hides nothing, and neither does adding a default or replacing null.
  *
+ * The check is cautious, so it refuses some harmless schemas:
+ * - Lists are compared by position. A schema that sorts items with different fields therefore seems to strip names.
+ * - A substitute that is an object matches any written object of the same name, and the items of all lists share one
+ *   name. Suppose that a schema makes Dates of the texts in a list. An update that changes this list is then refused if
+ *   it also writes any list of objects.
+ *
  * Nothing here decides where data is written. It only decides whether an update is refused.
  */
 import { DEPTH_MAX, isPlain } from "../../service/typed-machine/state/json.ts";

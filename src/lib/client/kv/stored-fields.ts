@@ -127,6 +127,8 @@ export class StoredFields {
       if (changed.has(name)) continue;
       if (!texts.has(name)) unseen.set(name, text);
       // The result of an exact field differs from its stored text only by defaults, and a random one must be stored.
+      // Any other field keeps its stored text, as does one with a number such as `1.0`, and so gets no nested default.
+      // If that default is random, a reader would get another value, and the update is refused.
       else if (!comparison.isExact || mayRespellNumber(text)) texts.set(name, text);
     }
     return await this.#withUnseen(texts, unseen, checked);

@@ -111,6 +111,8 @@ export class TickRun {
     try {
       // This turns a synchronous throw into a rejection, so the `catch` below runs only after `#work` is set.
       await performTask(work, tick);
+      // Work that has blocked the event loop may have lost its claim. If it has never used `signal`, `lost` or `kv`, it
+      // cannot have stopped early because of that loss, so its tick is complete.
       const mayKnowOfLoss = this.#claim.lost.aborted && this.#work?.mayKnowOfLoss !== false;
       const mayBeIncomplete = mayKnowOfLoss || this.#work?.isInterrupted;
       this.#ending ??= mayBeIncomplete ? this.#interruption() : { type: "succeeded", error: null };

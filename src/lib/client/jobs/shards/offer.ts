@@ -70,6 +70,7 @@ export class ShardOffer<Shard> extends ReplicaRoster {
     this.onChange();
   }
 
+  /** After 20 minutes without a withheld shard or a blocked event loop, the waits start from their shortest again. */
   #noteTrouble(): void {
     const nowMs = this.task.deps.context.clock.nowMs();
     if (nowMs - this.#lastTroubleMs > 2 * COOLDOWN.maxMs) {

@@ -9,7 +9,9 @@
  * a typed machine without it. That includes a member that is down, because it may return with the same handlers.
  *
  * A new leader waits only for the announcements of a majority, so that a failover takes no longer. For the others it
- * goes by what earlier leaders have heard (`member-commands.ts`).
+ * goes by what earlier leaders have heard (`member-commands.ts`). If such a member lacked a command, that command
+ * waits for the member's answer. It is refused once the member has been silent for a second, or for the longest
+ * election timeout if that is longer.
  */
 
 import type { Clock } from "../../../platform/clock.ts";

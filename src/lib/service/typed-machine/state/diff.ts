@@ -2,6 +2,9 @@
  * Computes the delta (`delta.ts`) from a part of the state to what a command has left in its place, and by how much it
  * has grown. A draft lists its untouched items as spans, which are not walked. A container that the command has
  * replaced, as in `state.list = state.list.filter(...)`, is compared item by item, so its delta is small too.
+ *
+ * A delta does not repeat the elements that have moved within an array, or the start and the end that a long string
+ * keeps. A value that moves to another key counts as new, and so does each copy of a value that is stored many times.
  */
 import { types } from "node:util";
 import { alignedSources, UNMATCHED } from "./alignment.ts";

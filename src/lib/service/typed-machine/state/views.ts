@@ -4,6 +4,12 @@
  *
  * A view answers reads of items and keys by itself. For anything else, such as `Object.freeze` or an assignment, it
  * copies its items into its target, freezes that, and lets the engine answer.
+ *
+ * These probes can still tell a view from a plain value:
+ * - `util.types.isProxy`, and `util.inspect` with `showProxy` or without `customInspect`;
+ * - the attributes `configurable`, `writable` and `get` in a property's descriptor;
+ * - comparing a method such as `list.map` with that of `Array.prototype`;
+ * - catching the error of `structuredClone` or `v8.serialize`, which prevents the second run (`second-run.ts`).
  */
 import { inspect } from "node:util";
 import type { CanonicalObject, Json } from "./json.ts";
