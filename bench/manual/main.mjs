@@ -4,7 +4,7 @@
  *   npm run bench:manual
  *
  * The results are kept in a folder of this release, and a run that is there already is not measured again. So the same
- * command goes on after an interruption.
+ * command goes on after an interruption. No page is written until every run has succeeded.
  */
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";

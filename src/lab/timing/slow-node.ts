@@ -36,7 +36,8 @@ export async function findSlowNode(
   const answered = timed.flatMap(({ node, ms }) => (ms === null ? [] : { node, ms: Math.ceil(ms) }));
   const [slowest, next] = answered.sort((a, b) => b.ms - a.ms);
   if (slowest === undefined || next === undefined || answered.length < reports.size) return null;
-  // The way from here to NATS is part of every request, so only the difference counts.
+  // The way from here to NATS is part of every request, so only the difference counts. Without that difference,
+  // the worst round trip must be `FACTOR_MIN` times shorter. Otherwise the whole network is slow.
   const explainsWorst = slowest.ms - next.ms >= Math.max(DIFFERENCE_MS_MIN, worstMs * (1 - 1 / FACTOR_MIN));
   return explainsWorst ? { ...slowest, measuredBy: "command", othersMs: next.ms } : null;
 }

@@ -1,4 +1,4 @@
-/** `graft machine get`. Nothing is printed until all the data has passed its checksum. */
+/** `graft machine get`. The output is held in memory until all the data has passed its checksum. */
 import { printable, printableJson, printableJsonText } from "../../../i18n/text-width.ts";
 import { stateInBackup, stateOfCluster } from "../../../lib/operations/backup/machine-state.ts";
 import { nameOf } from "../../../lib/platform/named-stream.ts";
