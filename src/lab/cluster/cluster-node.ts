@@ -184,6 +184,7 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
     const given = mergedOptions(forMs, options);
     const namesOption = [given, forMs, options].some((one) => isRecord(one) && Object.keys(one).length > 0);
     if (namesOption) return this.#do({ type: "crash", nodes: [this.id] }, { force: true, ...given });
+    // Without arguments, a crash of a node that is already down lists no fault and changes nothing.
     if (this.running) this.#hooks.onCrashed(this.id);
     await this.terminate();
   }

@@ -79,6 +79,7 @@ export class FaultySession implements ProposalClient {
   submit(proposal: ClientProposal, target: Target = "machine", signal?: AbortSignal): Promise<Outcome> {
     const send = (): Promise<Outcome> => this.#deps.inner.submit(proposal, target, signal);
     if (target === "machine") return this.#write(() => machineWriteOf(proposal.command), send);
+    // Schedules and shards write records of their own. `failNextWrite` never hits those writes.
     if (concernsJobs(proposal.command)) return send().finally(() => this.#resumed(signal));
     const write = storeWriteOf(proposal.command);
     if (write !== null) return this.#write(() => write, send);

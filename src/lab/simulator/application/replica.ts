@@ -93,6 +93,7 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner, Clien
     return new Promise((resolve) => this.host.inputAfter(0, () => resolve((async () => await work())())));
   }
 
+  /** The process stays alive after `main` has returned, so a fault can still kill it. */
   start(main: SimulatedApplication["replica"]): void {
     this.tell("starts");
     this.#main = this.call(() => main(this.context)).catch((error: unknown) => this.onError(error));

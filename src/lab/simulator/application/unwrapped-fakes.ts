@@ -163,7 +163,10 @@ function publicMembersOf(object: object): Member[] {
   return keys.filter((key) => !key.startsWith("_")).map((key) => [key, ownValueOf(object, key)]);
 }
 
-/** Returns the members to search. For an array, these are its objects, up to the first long run of primitives. */
+/**
+ * Returns the members to search. For an array, these are its objects, up to the first long run of primitives. An object
+ * after that run is not known to have been sent, so it can cause a false warning if a service hands it back.
+ */
 function sentMembersOf(object: object): unknown[] {
   if (!Array.isArray(object)) return publicMembersOf(object).map(([, member]) => member);
   const objects: object[] = [];

@@ -11,7 +11,10 @@ import { beginNetworkFault } from "./network.ts";
 import { SimulatedNodeFaults } from "./node-faults.ts";
 import type { ScenarioRequests } from "./requests.ts";
 
-/** How long the line after a `restart` waits for a node that is still stopping. */
+/**
+ * How long the line after a `restart` waits for a node that is still stopping. A pause or a stuck disk can hold up a
+ * simulated stop. The node counts as running meanwhile, whereas a live node would already be down.
+ */
 const STOP_MS_MAX = 10_000;
 const POLL_MS = 5;
 const REPLACE_AGAIN_MS = 2_000;
