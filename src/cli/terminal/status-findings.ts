@@ -24,8 +24,8 @@ export const answersOfMembers = ({ nodes }: ClusterStatus): NodeStatus[] =>
   nodes.flatMap((node) => (isNonMember(node) ? [] : (node.detail ?? [])));
 
 /**
- * A slow handler causes waits, lost leases and late runs, which would bury it. But nothing shows whether one of them has
- * another cause. So while a handler is named, they are not listed, and one note counts them.
+ * A slow handler causes waits, lost leases and late runs, which would bury it. But nothing shows whether one of them
+ * has another cause. So while a handler is named, they are not listed, and one note counts them.
  */
 export function applicationFindings(
   status: ClusterStatus,
