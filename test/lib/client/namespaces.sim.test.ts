@@ -7,7 +7,7 @@ import { aborted, type Client, follow, hold, present, type Simulation, simulated
 
 /** Makes the leader append an operator's command to the log, and expects the command to succeed. */
 async function operate(sim: Simulation, logged: LoggedStoreCommand): Promise<void> {
-  const host = present((await sim.leader()).driver).operatorHost;
+  const host = present((await sim.leader()).driver).application.operatorHost;
   const response = await new Promise((respond) => host.logCommand(loggedCommands.encode(logged), respond));
   expect(response).toMatchObject({ type: "ok" });
 }
