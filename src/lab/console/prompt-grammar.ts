@@ -110,7 +110,7 @@ const RULES: Readonly<Partial<Record<PromptKeyword, Rule>>> = {
 
 /**
  * Parses `heal`, `heal all`, `heal n2` or `heal #2`. To the cursor every `#` begins a comment, so a mistyped number
- * would end all faults. On this line, a comment therefore needs a space and a word after its `#`.
+ * would end all faults. On this line, a comment therefore needs a space after its `#`, and then no bare number.
  */
 function heal(cursor: TokenCursor, names: Names): PromptCommand {
   const isAll = cursor.take("all");
@@ -118,7 +118,7 @@ function heal(cursor: TokenCursor, names: Names): PromptCommand {
   const takesNumber = !isAll && node === null;
   if (takesNumber) cursor.expect("faultNumber");
   cursor.end();
-  const line = toHalfWidth(cursor.text).replace(/#\s+\p{L}.*/su, "");
+  const line = toHalfWidth(cursor.text).replace(/#\s+(?!\d+\b)\S.*/su, "");
   const marked = /#(\S*)\s*/u.exec(line);
   if (marked === null) return node === null ? { type: "heal" } : { type: "healNode", node };
   if (!takesNumber) failAt(cursor, marked.index, "end");

@@ -53,13 +53,17 @@ describe("a `#` after `heal`", () => {
     expect(command(line)).toEqual({ type: "healFault", id: 2 });
   });
 
-  test.each(["heal # all of them", "heal all # 全部"])("begins a comment in %j", (line) => {
-    expect(command(line)).toEqual({ type: "heal" });
-  });
+  test.each(["heal # all of them", "heal all # 全部", "heal # 2nd", "heal # (all)"])(
+    "begins a comment in %j",
+    (line) => {
+      expect(command(line)).toEqual({ type: "heal" });
+    },
+  );
 
   test.each([
     ["heal #", "6: expected the number of a fault"],
     ["heal # 2", "6: expected the number of a fault"],
+    ["heal # 2,3", "6: expected the number of a fault"],
     ["heal #x", "6: expected the number of a fault"],
     ["heal #2,3", "6: expected the number of a fault"],
     ["heal #2 #3", "9: expected the end of the line"],
