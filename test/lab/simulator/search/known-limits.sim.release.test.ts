@@ -62,8 +62,8 @@ async function violationsOf({ deadFor, lasts, priority }: Transfer): Promise<str
       role.progress.get(id).priority = priority;
       leader.transferLeadership(id);
       await environment.sleep(10);
-      role.transfer.startedMs += (lasts - 1) * TIMEOUT_MS;
-      role.transfer.deadlineMs += (lasts - 1) * TIMEOUT_MS;
+      for (const time of ["startedMs", "latestMs", "committedAtMs", "deadlineMs"])
+        role.transfer[time] += (lasts - 1) * TIMEOUT_MS;
     },
   };
   await runWorkloads(deps, [new BystanderWorkload(deps), offer]);
