@@ -37,6 +37,33 @@ describe("the applied outcomes", () => {
     execute(({ list }) => list.unshift(list[2], list[2], { ...list[2] }));
     expect(follower.state).toEqual({ list: [3, 3, 3, 1, 2, 3].map((tag) => ({ tags: [tag] })) });
     expectCanonical(follower.state);
+    execute((state) => (state.list = [state.list[4], state.list[4]]));
+    expect(follower.state).toEqual({ list: [{ tags: [2] }, { tags: [2] }] });
+    expectCanonical(follower.state);
+  });
+
+  test("give a value that is added deep inside the state the form of a restored one", () => {
+    const { follower, execute } = pair({ users: { ann: {} } });
+    // The first outcome holds the whole state, and only later ones are deltas.
+    execute(({ users }) => (users.ann.name = "Ann"));
+    execute(({ users }) => (users.ann.cart = { tea: [1] }));
+    expect(follower.state).toEqual({ users: { ann: { name: "Ann", cart: { tea: [1] } } } });
+    expectCanonical(follower.state);
+  });
+
+  test("leave a large object of the state before them as it was", () => {
+    const { follower, execute } = pair({ map: { a: 1, b: 2, c: 3, d: 4 } }, { leader: 2, follower: 2 });
+    execute(({ map }) => (map.a = 0));
+    const { map: before } = follower.state;
+    execute(({ map }) => (map.d = 0));
+    expect([before.d, follower.state.map.d]).toEqual([4, 0]);
+  });
+
+  test("find a key that has moved within a large object", () => {
+    const { follower, execute } = pair({ map: { a: 1, b: 2, c: 3, d: 4 } }, { leader: 2, follower: 2 });
+    execute((state) => (state.map = Object.fromEntries(Object.entries(state.map).reverse())));
+    execute(({ map }) => (map.b = 0));
+    expect(JSON.stringify(follower.state.map)).toBe('{"d":4,"c":3,"b":0,"a":1}');
   });
 
   test("reject a handler that leaves holes in a long array, without visiting them", () => {
