@@ -151,15 +151,15 @@ export class CpuWaits {
     return isCpu ? { cause: "cpu", waitedPercent } : { waitedPercent };
   }
 
-  /** Returns the handler with the most time, if the calls have taken more than half of `time`. */
+  /** Returns the handler with the most time, if the calls have taken the share of `time` that is a shortage. */
   #fillingHandler({ fromMs, untilMs }: TimeSpan): SlowHandler | null {
     const windowMs = untilMs - fromMs;
     const samples = this.#waits.flatMap((wait) => (wait.untilMs > fromMs ? (wait.calls ?? []) : []));
     const handlers = new HandlerTimes();
     for (const calls of samples) handlers.addShareOf(calls, 1);
-    // The longest sample does not count towards the half, because a pause of the process may have fallen into a call.
+    // The longest sample does not count towards the share, because a pause of the process may have fallen into a call.
     const longestMs = samples.reduce((ms, { totalMs }) => Math.max(ms, totalMs), 0);
-    const handler = handlers.largestIfAbove(windowMs / 2 + longestMs);
+    const handler = handlers.largestIfAbove(SHORTAGE_SHARE * windowMs + longestMs);
     const waitedPercent = Math.round(100 * Math.min(1, handlers.totalMs / windowMs));
     return handler && { ...handler, waitedPercent, windowMs };
   }

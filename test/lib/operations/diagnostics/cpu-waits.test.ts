@@ -104,6 +104,7 @@ function withQuickQueries(count: Record<string, number>, lateMs: number, waitedM
 test.each([
   ["make the event loop late", { seatMap: 160 }, 70, 70],
   ["run in short turns, so that no timer is late", { seatMap: 160 }, 1, 80],
+  ["take as much of the time as a slow handler that is named", { seatMap: 76 }, 1, 38],
   ["belong to two handlers", { prices: 70, seatMap: 90 }, 1, 80],
 ])("many quick queries are named by their sum if they %s", (_, count, lateMs, waitedPercent) => {
   expect(withQuickQueries(count, lateMs).shortage(10_000)).toEqual({
@@ -111,13 +112,13 @@ test.each([
   });
 });
 
-test("on a busy host, quick queries are named beside the CPU only if they take most of the time", () => {
+test("on a busy host, quick queries are named beside the CPU only if they take much of the time", () => {
   const namesOf = (seatMap: number): string[] => Object.keys(withQuickQueries({ seatMap }, 5, 80).shortage(10_000));
   expect([namesOf(140), namesOf(40)]).toEqual([["slowHandler", "cpuShortage"], ["cpuShortage"]]);
 });
 
 test("quick queries are not named if they leave the thread time, and are not blamed for a slow sync", () => {
-  expect(withQuickQueries({ seatMap: 80 }, 1).shortage(10_000)).toEqual({});
+  expect(withQuickQueries({ seatMap: 60 }, 1).shortage(10_000)).toEqual({});
   expect(withQuickQueries({ seatMap: 160 }, 1).causeOf(400, LAST_SECONDS)).toEqual({ cause: "disk", waitedPercent: 0 });
 });
 
