@@ -10,7 +10,8 @@
  * waits for a core are named beside the handler.
  *
  * Many quick calls can fill the thread in short turns, which make no timer late. So a handler is also named if the
- * calls have taken more than half of all the time.
+ * calls have taken as much of all the time as makes a shortage. If the loop is held up as well, they must have taken
+ * more than half, so that they do not hide a greater cause.
  */
 import { SLOW_SYNC_MS } from "../../raft/core/extensions/sync-time.ts";
 import type { HandlerName } from "../../service/apply/handler-names.ts";
@@ -123,7 +124,8 @@ export class CpuWaits {
     const { percent, share, repeatedShare, coreShare, handler } = this.#within(time);
     const isHeldUp = repeatedShare >= SHORTAGE_SHARE;
     const shortage = { waitedPercent: percent, windowMs: SHORTAGE_WINDOW_MS };
-    const slowHandler = isHeldUp && handler !== null ? { ...handler, ...shortage } : this.#fillingHandler(time);
+    const filling = this.#fillingHandler(time, isHeldUp ? 1 / 2 : SHORTAGE_SHARE);
+    const slowHandler = isHeldUp && handler !== null ? { ...handler, ...shortage } : filling;
     if (slowHandler === null) return isHeldUp ? { cpuShortage: shortage } : {};
     if (!isHeldUp || coreShare < SHORTAGE_SHARE * share) return { slowHandler };
     return { slowHandler, cpuShortage: { ...shortage, waitedPercent: Math.round(100 * coreShare) } };
@@ -151,15 +153,15 @@ export class CpuWaits {
     return isCpu ? { cause: "cpu", waitedPercent } : { waitedPercent };
   }
 
-  /** Returns the handler with the most time, if the calls have taken the share of `time` that is a shortage. */
-  #fillingHandler({ fromMs, untilMs }: TimeSpan): SlowHandler | null {
+  /** Returns the handler with the most time, if the calls have taken more than `share` of `time`. */
+  #fillingHandler({ fromMs, untilMs }: TimeSpan, share: number): SlowHandler | null {
     const windowMs = untilMs - fromMs;
     const samples = this.#waits.flatMap((wait) => (wait.untilMs > fromMs ? (wait.calls ?? []) : []));
     const handlers = new HandlerTimes();
     for (const calls of samples) handlers.addShareOf(calls, 1);
     // The longest sample does not count towards the share, because a pause of the process may have fallen into a call.
     const longestMs = samples.reduce((ms, { totalMs }) => Math.max(ms, totalMs), 0);
-    const handler = handlers.largestIfAbove(SHORTAGE_SHARE * windowMs + longestMs);
+    const handler = handlers.largestIfAbove(share * windowMs + longestMs);
     const waitedPercent = Math.round(100 * Math.min(1, handlers.totalMs / windowMs));
     return handler && { ...handler, waitedPercent, windowMs };
   }

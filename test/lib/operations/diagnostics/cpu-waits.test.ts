@@ -112,7 +112,7 @@ test.each([
   });
 });
 
-test("on a busy host, quick queries are named beside the CPU only if they take much of the time", () => {
+test("on a busy host, quick queries are named beside the CPU only if they take most of the time", () => {
   const namesOf = (seatMap: number): string[] => Object.keys(withQuickQueries({ seatMap }, 5, 80).shortage(10_000));
   expect([namesOf(140), namesOf(40)]).toEqual([["slowHandler", "cpuShortage"], ["cpuShortage"]]);
 });
