@@ -11,9 +11,15 @@ import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { GraftError, invalidOption, isRecord, reasonOf } from "../errors.ts";
 import { PRIVATE_FILE } from "../platform/permissions.ts";
+import {
+  hasRunWithoutMachine,
+  MARKERS,
+  type MachineKind,
+  markedKind,
+  mayOpen,
+} from "../service/ports/folder-marker.ts";
 import type { StateMachine, StateMachineFactory } from "../service/ports/state-machine.ts";
 import { isMachineDefinition, type MachineDefinition } from "../service/typed-machine/definition.ts";
-import { hasRunWithoutMachine, MARKERS, type MachineKind, markedKind, mayOpen } from "../storage/folder-marker.ts";
 import { importModule } from "./import-module.ts";
 import { needsLoader, TYPESCRIPT_ADVICE } from "./typescript-module.ts";
 import { type HandlerWrapper, wrappedDefinition, wrappedMachine } from "./wrapped-handlers.ts";

@@ -24,11 +24,11 @@ import { sameMember } from "../../raft/core/types.ts";
 import { latestChunks } from "../../raft/driver/snapshots/snapshot-manager.ts";
 import { CheckedStateMachine } from "../../service/apply/checked-state-machine.ts";
 import { Sessions } from "../../service/apply/sessions.ts";
+import { mayOpen } from "../../service/ports/folder-marker.ts";
 import type { StateMachine } from "../../service/ports/state-machine.ts";
 import { MachineStart } from "../../service/typed-machine/cluster/migration/machine-start.ts";
 import { isMachineDefinition, type MachineDefinition } from "../../service/typed-machine/definition.ts";
 import type { FileSystem } from "../../storage/file-system.ts";
-import { mayOpen } from "../../storage/folder-marker.ts";
 import { takeLock } from "../../storage/open-storage.ts";
 import { type FolderContents, readFolder } from "../../storage/read-folder.ts";
 import {

@@ -17,9 +17,9 @@ import {
   type LogPosition,
   type NodeId,
 } from "../../raft/core/types.ts";
+import { MARKERS, type MachineKind } from "../../service/ports/folder-marker.ts";
 import { COMMANDS_FILE } from "../../storage/commands-file.ts";
 import type { FileSystem } from "../../storage/file-system.ts";
-import { MARKERS, type MachineKind } from "../../storage/folder-marker.ts";
 import { FORMATION_FILE } from "../../storage/formation-file.ts";
 import { DEFAULT_SEGMENT_BYTES, firstSegment } from "../../storage/open-storage.ts";
 import { realFileSystem } from "../../storage/real-file-system.ts";
