@@ -172,7 +172,7 @@ describe("the option stateMachine", () => {
     ["plain.mjs", "export default { initial: () => ({}), commands: {} };", /no result of defineMachine/],
     ["async.mjs", counterModule("async add() {}"), /commands\.add: got an async function/],
     ["map.mjs", counterModule(ADD).replace("sum: 0", "sum: new Map()"), /initial failed: state\.sum is a Map/],
-    ["enum.ts", "export enum Unstrippable { A }", /run the application with tsx.*compile the module/],
+    ["enum.ts", "export enum Unstrippable { A }", /compile the module.*run the application with tsx/],
   ])("refuses %s, and says why", async (name, text, reason) => {
     const stateMachine = await written(join(await testFolder(), name), text);
     const values = { file: expect.stringContaining(name), reason: expect.stringMatching(reason) };

@@ -32,13 +32,13 @@ test("a leader whose disk is stuck steps down, and catches up after the disk is 
   await until(leader, (report) => report.leader === cluster.leader && report.commitIndex >= commitIndex);
 });
 
-test("a leader whose disk stays slow gives up its leadership, and the disk is reported as the cause", async () => {
+test("a leader whose disk stays slow gives up its leadership, and its slow writes are reported as the cause", async () => {
   const { cluster, leader, event, events, putMs } = await faultBench();
   const from = events.length;
   await cluster.node(leader).disk("slow", { ms: 400 });
   while (cluster.leader === leader) await putMs();
   const explained = await event((one) => one.type === "why" && one.why.final && one.why.previous === leader, from);
-  expect(explained.why).toMatchObject({ cause: "diskStalled", blamed: [leader] });
+  expect(explained.why).toMatchObject({ cause: "slowWrites", blamed: [leader] });
 });
 
 test("a follower whose disk is full stops appending, and catches up once there is space", async () => {
